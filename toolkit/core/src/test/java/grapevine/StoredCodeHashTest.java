@@ -138,7 +138,7 @@ class StoredCodeHashTest {
             Sweep sweep = cells.value(Sweep.class, typed);
             Path today = folder.resolve("today.json"), published = folder.resolve("today.csv");
             sweep.saveTo(today).run(2).publish(published);
-            for (String release : folders.split(" ")) {
+            for (String release : folders.split(" ", -1)) {
                 Path saved = Files.createTempDirectory(folder, "").resolve("sweep.json"),
                         again = folder.resolve("again.csv");
                 Files.copy(StoredFiles.file(release, "sweep.json"), saved);
