@@ -109,9 +109,9 @@ public record Exported(Path file, String sha256) implements Supplier<Block>, Sou
      * @throws IllegalArgumentException if the data have masks or several labels, or the model has one output for two classes, and it ends in a sigmoid or a softmax
      */
     @Override
-    public void checkOutputs(Dataset data) {
+    public void checkOutputs(Source data) {
         var model = ExportedFiles.known(file, sha256);
-        model.activation().ifPresent(last -> requireLogits(last, model.outputs(), data));
+        model.activation().ifPresent(last -> requireLogits(last, model.outputs(), data.load()));
     }
 
     /** Where the sign of an output decides, a last layer that gives all outputs one sign is refused. */

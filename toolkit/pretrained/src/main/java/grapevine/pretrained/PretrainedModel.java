@@ -134,7 +134,7 @@ public record PretrainedModel(String name, String commit, Path folder, String sh
         if (!got.equals(sha256) && files.filesSha256().equals(sha256)) {
             System.err.println("warning: " + label() + " goes on without the settings of its tokenizer, as in the"
                     + " version that saved it; call " + this + " again to use them");
-            return new ModelFiles(files, true);
+            return new ModelFiles(files, false);
         }
         require(
                 got.equals(sha256),

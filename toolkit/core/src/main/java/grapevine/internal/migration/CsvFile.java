@@ -14,6 +14,10 @@ import grapevine.data.internal.tables.TableOptions;
 import grapevine.data.internal.tables.TypedColumn;
 import grapevine.data.internal.tables.loading.EncodedTable;
 import grapevine.data.internal.tables.loading.ReaderRules;
+import it.unimi.dsi.fastutil.doubles.DoubleArrayList;
+import it.unimi.dsi.fastutil.doubles.DoubleList;
+import it.unimi.dsi.fastutil.longs.LongArrayList;
+import it.unimi.dsi.fastutil.longs.LongList;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,8 +26,10 @@ import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BinaryOperator;
@@ -54,37 +60,58 @@ record CsvFile(OldSplit split) implements ReaderRules.FileReader {
                     label -> label.matches("-?\\d+(\\.\\d*)?") ? Double.parseDouble(label) : Double.POSITIVE_INFINITY)
             .thenComparing(Comparator.naturalOrder());
 
-    /** The names of the columns, and the rows with the line of each. */
-    private record Cells(List<String> names, List<CSVRecord> rows, List<Long> lines) {
-        List<String> column(String name) {
-            int at = names.indexOf(name);
-            return rows.stream()
-                    .map(row -> Normalizer.normalize(row.get(at).strip(), Normalizer.Form.NFC))
-                    .toList();
+    /** Numbers, or words in the order of their first rows; NaN where a cell is missing. */
+    private static final class Column {
+        private final String name;
+        private final boolean literal;
+        private final Map<String, Integer> words = new LinkedHashMap<>();
+        private final DoubleList values = new DoubleArrayList();
+
+        Column(String name, boolean literal) {
+            this.name = name;
+            this.literal = literal;
         }
 
-        long[] lines(int[] some) {
-            return Arrays.stream(some)
-                    .mapToLong(row -> SourceInputs.row(0, lines.get(row)))
-                    .toArray();
+        void add(String cell) {
+            String text = Normalizer.normalize(cell.strip(), Normalizer.Form.NFC);
+            float number = literal ? Float.NaN : Reading.parse(text);
+            boolean missing = literal ? text.isEmpty() : MISSING.contains(text.toLowerCase(Locale.ROOT));
+            if (missing || !Float.isNaN(number)) values.add(number);
+            else values.add(words.computeIfAbsent(text, first -> words.size()).doubleValue());
+            if (words.size() > MOST_WORDS || (!words.isEmpty() && !Float.isNaN(number)))
+                throw new IllegalArgumentException(Quoted.of(name) + " needs either numbers or few words");
+        }
+
+        TypedColumn typed() {
+            return new TypedColumn(
+                    words.isEmpty()
+                            ? ColumnEncoding.ofFloats(name)
+                            : ColumnEncoding.ofWords(name, List.copyOf(words.keySet()), literal),
+                    values.toDoubleArray());
+        }
+
+        /** The column with its words sorted, as classes are. */
+        TypedColumn sorted() {
+            List<String> classes = words.keySet().stream().sorted(ORDER).toList();
+            double[] places =
+                    words.keySet().stream().mapToDouble(classes::indexOf).toArray();
+            return new TypedColumn(
+                    ColumnEncoding.ofWords(name, classes, literal),
+                    values.doubleStream()
+                            .map(word -> Double.isNaN(word) ? -1 : places[(int) word])
+                            .toArray());
         }
     }
 
     @Override
     public EncodedTable read(Path file, TableOptions options) {
-        Cells cells = cells(file, options.label());
-        List<String> labels = cells.column(options.label()),
-                classes = labels.stream().distinct().sorted(ORDER).toList();
-        TypedColumn label = new TypedColumn(
-                ColumnEncoding.ofWords(options.label(), classes, true),
-                labels.stream().mapToDouble(classes::indexOf).toArray());
-        List<TypedColumn> columns = cells.names().stream()
-                .filter(name ->
-                        !name.equals(options.label()) && !options.leaveOut().contains(name))
-                .map(name -> column(name, cells.column(name), options.words().contains(name)))
-                .toList();
+        LongList lines = new LongArrayList();
+        List<Column> all = columns(file, options, lines);
+        TypedColumn label = all.get(0).sorted();
+        List<TypedColumn> columns = all.stream().skip(1).map(Column::typed).toList();
         List<double[]> values = columns.stream().map(column -> column.values).toList();
-        int rows = labels.size();
+        int rows = lines.size();
+        Records.require(rows >= 5, file.getFileName() + " needs at least 5 rows, got " + rows);
         List<int[]> parts = split.draw(
                 Pools.order(rows, new SplittableRandom(options.seed())),
                 Duplicates.equalRows(rows, values.size(), (row, c) -> values.get(c)[row]),
@@ -101,51 +128,41 @@ record CsvFile(OldSplit split) implements ReaderRules.FileReader {
                 null);
         Function<int[], EncodedTable.Rows> encode =
                 some -> new EncodedTable.Rows(encoding.features(values, null, some), label.at(some), new double[0]);
+        Function<int[], long[]> named =
+                some -> Arrays.stream(some).mapToLong(lines::getLong).toArray();
         return new EncodedTable(
                 file.getFileName().toString(),
-                classes,
+                label.encoding.words(),
                 encode.apply(train),
                 encode.apply(test),
                 Metadata.NONE.with("encoding", encoding),
-                new SourceInputs("", options.seed(), cells.lines(test), cells.lines(train), label.encoding, encoding));
+                new SourceInputs("", options.seed(), named.apply(test), named.apply(train), label.encoding, encoding));
     }
 
-    /** Numbers, or else words in the order of their first rows; NaN where a cell is missing. */
-    private static TypedColumn column(String name, List<String> cells, boolean named) {
-        List<String> known = cells.stream()
-                .filter(cell -> named ? !cell.isEmpty() : !MISSING.contains(cell.toLowerCase(Locale.ROOT)))
-                .distinct()
-                .toList();
-        if (!named && known.stream().noneMatch(cell -> Float.isNaN(Reading.parse(cell))))
-            return new TypedColumn(
-                    ColumnEncoding.ofFloats(name),
-                    cells.stream().mapToDouble(Reading::parse).toArray());
-        Records.require(known.size() <= MOST_WORDS, Quoted.of(name) + " needs numbers or few words, got neither");
-        return new TypedColumn(
-                ColumnEncoding.ofWords(name, known, named),
-                cells.stream()
-                        .mapToDouble(known::indexOf)
-                        .map(word -> word < 0 ? Double.NaN : word)
-                        .toArray());
-    }
-
-    private static Cells cells(Path file, String label) {
+    /** The label and then the features. The line of each row is added to the list. */
+    private static List<Column> columns(Path file, TableOptions options, LongList lines) {
+        String label = options.label();
         try (BufferedReader reader = Reading.reader(file);
                 CSVParser parser =
                         FORMAT.builder().setDelimiter(separator(file)).get().parse(reader)) {
             List<String> names =
                     parser.getHeaderNames().stream().map(String::strip).toList();
             if (!names.contains(label)) throw Reading.bad(file, 1, "the label column " + Quoted.of(label), names);
-            Cells cells = new Cells(names, new ArrayList<>(), new ArrayList<>());
+            List<Column> columns = new ArrayList<>(List.of(new Column(label, true)));
+            for (String name : names)
+                if (!name.equals(label) && !options.leaveOut().contains(name))
+                    columns.add(new Column(name, options.words().contains(name)));
+            int[] places = columns.stream()
+                    .mapToInt(column -> names.indexOf(column.name))
+                    .toArray();
             for (CSVRecord row : parser) {
                 if (row.stream().allMatch(String::isBlank)) continue; // spreadsheets leave such rows at the end
                 long line = parser.getCurrentLineNumber();
                 if (row.size() != names.size()) throw Reading.bad(file, line, names.size() + " columns", row.size());
-                cells.rows().add(row);
-                cells.lines().add(line);
+                for (int c = 0; c < places.length; c++) columns.get(c).add(row.get(places[c]));
+                lines.add(line);
             }
-            Records.require(cells.rows().size() >= 5, file.getFileName() + " needs at least 5 rows, got fewer");
-            return cells;
+            return columns;
         } catch (IOException | UncheckedIOException e) {
             throw new IllegalArgumentException(file.getFileName() + " needs to be plain CSV, got " + e.getMessage(), e);
         }

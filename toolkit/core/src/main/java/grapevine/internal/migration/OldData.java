@@ -6,8 +6,8 @@ import grapevine.base.internal.UserNotes;
 import grapevine.core.Records;
 import grapevine.data.ByClient;
 import grapevine.data.Csv;
-import grapevine.data.Dataset;
 import grapevine.data.HeldOut;
+import grapevine.data.IndexPartition;
 import grapevine.data.LibSvm;
 import grapevine.data.Source;
 import grapevine.data.Target;
@@ -47,7 +47,7 @@ public final class OldData {
 
     /** The settings with the newest reader that gives data of this checksum; with today's if none does. */
     public static Setup find(Setup setup, String checksum) {
-        if (!(setup.learning() instanceof FromData) || setup.learning().hasChecksum(checksum))
+        if (readers(setup).allMatch(setup::equals) || setup.learning().hasChecksum(checksum))
             return withAnyOutputs(setup);
         Setup found = readers(setup)
                 .distinct()
@@ -77,23 +77,28 @@ public final class OldData {
         return read.apply(UP_TO_0_5);
     }
 
-    /** The newest first. A user of 0.8.0 could also choose an earlier reader with today's split. */
+    /** The newest first, and then the mixtures of old and new that a user of 0.8.0 could type. */
     private static Stream<Setup> readers(Setup setup) {
-        Setup unpaired = with(setup, OldData::unpaired);
-        Stream<Setup> earlier = Stream.of(
+        Setup unpaired = with(setup, OldData::unpaired),
+                quoted = with(setup, OldData::quoted),
+                both = with(unpaired, OldData::quoted);
+        return Stream.of(
                 read(setup, UP_TO_0_7),
-                read(with(setup, ImageSizes::defaults), UP_TO_0_7), // 0.3 shrank them for all models
                 read(with(setup, OldData::roundedUp), UP_TO_0_7),
                 read(setup, UP_TO_0_5),
-                read(setup, UP_TO_0_4));
-        Stream<Setup> ofRelease03 = Stream.of(unpaired, with(setup, OldData::quoted), with(unpaired, OldData::quoted))
-                .flatMap(options -> Stream.of(read(options, UP_TO_0_7), read(options, UP_TO_0_4)));
-        return Stream.of(
-                        earlier,
-                        ofRelease03,
-                        Stream.of(plain(setup, OldSplit.EQUAL_ROWS_TOGETHER), plain(setup, OldSplit.ROW_BY_ROW)),
-                        Stream.of(read(setup, splitBy(UP_TO_0_5, null))))
-                .flatMap(Function.identity());
+                read(setup, UP_TO_0_4),
+                read(with(setup, ImageSizes::defaults), UP_TO_0_7), // 0.3 shrank images for all models
+                read(unpaired, UP_TO_0_7),
+                read(quoted, UP_TO_0_7),
+                read(both, UP_TO_0_7),
+                read(unpaired, UP_TO_0_4),
+                read(quoted, UP_TO_0_4),
+                read(both, UP_TO_0_4),
+                plain(setup, OldSplit.EQUAL_ROWS_TOGETHER),
+                plain(setup, OldSplit.ROW_BY_ROW),
+                read(setup, splitBy(UP_TO_0_5, null)),
+                read(setup, UP_TO_0_7, ReaderRules.USUAL),
+                read(setup, UP_TO_0_4, ReaderRules.USUAL));
     }
 
     private static ReaderRules splitBy(ReaderRules rules, OldSplit split) {
@@ -130,7 +135,7 @@ public final class OldData {
     /** Release 0.3 accepted a model that ends in a sigmoid where logits are needed. */
     private static Setup withAnyOutputs(Setup setup) {
         if (!(setup.learning() instanceof FromData from) || from.encoder().isEmpty()) return setup;
-        Dataset data = from.source().load();
+        Source data = from.source();
         try {
             from.encoder().get().checkOutputs(data);
             return setup;
@@ -153,9 +158,18 @@ public final class OldData {
     }
 
     private static Setup read(Setup setup, ReaderRules rules) {
+        return read(setup, rules, rules);
+    }
+
+    /** The settings with some rules for their files, and some for holding out training examples. */
+    private static Setup read(Setup setup, ReaderRules files, ReaderRules holdOuts) {
         if (!(setup.learning() instanceof FromData from)) return setup;
-        FromData read = Records.with(from, "data", NestedSources.withRules(from.data(), any -> rules));
-        return setup.with("learning", from.validation() > 0 ? Records.with(read, "rules", rules) : read);
+        UnaryOperator<Source> ruled =
+                source -> NestedSources.withRules(source, one -> one instanceof HeldOut ? holdOuts : files);
+        FromData read = Records.with(from, "data", ruled.apply(from.data()));
+        if (from.partition() instanceof IndexPartition.Remainder rest) // it repeats the draw
+        read = Records.with(read, "partition", Records.with(rest, "validation", ruled.apply(rest.validation())));
+        return setup.with("learning", from.validation() > 0 ? Records.with(read, "rules", holdOuts) : read);
     }
 
     private static Setup with(Setup setup, UnaryOperator<Source> change) {

@@ -64,7 +64,8 @@ public record Replay(Setup setup, Lineage lineage, int rounds, String data, List
 
     private Simulation<?> logged(
             String call, String remedy, int done, int last, BiConsumer<Simulation<?>, Runnable> use) {
-        String needs = call + " needs to repeat the run, got ", changed = ", as after a change of its code or data; ";
+        String needs = call + " needs to repeat the run, got ",
+                changed = ", as after a change of its code, its data or a rule of Grapevine; ";
         if (!data.equals(setup.learning().checksum()))
             throw new IllegalStateException(needs + "other data" + changed + remedy);
         try {

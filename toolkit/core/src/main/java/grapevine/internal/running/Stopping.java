@@ -180,7 +180,7 @@ public final class Stopping implements AutoCloseable {
         if (copy.latest().mean(rule.metric()) == best.mean(rule.metric())) return copy;
         close();
         throw new IllegalStateException("best() needs to repeat the run up to round " + best.round()
-                + ", got other numbers, as after a change of its code or data");
+                + ", got other numbers, as after a change of its code, its data or a rule of Grapevine");
     }
 
     /** Says where the run ended: a note if the rule stopped it, else a warning. */

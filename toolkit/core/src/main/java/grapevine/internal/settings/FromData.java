@@ -265,7 +265,7 @@ public record FromData(
                         + dataset.train().size() + " for " + clients
                         + " clients; with partition(new SharedExamples(20)) clients share examples");
         if (!(model instanceof Own)) Models.named(modelName(), dataset);
-        if (!rules.anyOutputs()) encoder().ifPresent(encoder -> encoder.checkOutputs(dataset));
+        if (!rules.anyOutputs()) encoder().ifPresent(encoder -> encoder.checkOutputs(source()));
         partition.groups(dataset);
         if (corruption != null) corruption.check(dataset, clients);
     }

@@ -1,6 +1,5 @@
 package grapevine.tasks.internal;
 
-import grapevine.data.Dataset;
 import grapevine.data.Source;
 
 /** A supplier of blocks that has its own encoding of the data, such as a language model with its tokenizer. */
@@ -14,5 +13,5 @@ public interface SourceEncoder {
     Source encode(Source data);
 
     /** Rejects data whose labels the outputs of the model do not suit. */
-    default void checkOutputs(Dataset data) {}
+    default void checkOutputs(Source data) {}
 }

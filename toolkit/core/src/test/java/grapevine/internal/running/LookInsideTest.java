@@ -239,7 +239,7 @@ class LookInsideTest {
     void aRunThatDoesNotRepeatShowsTheMessagesOfItsNextRound() {
         Run run = FOUR.algorithm(new Addressed(true)).run(2);
         assertEquals(
-                "received(client) needs to repeat the run, got other models, as after a change of its code or data;"
+                "received(client) needs to repeat the run, got other models, as after a change of its code, its data or a rule of Grapevine;"
                         + " the run keeps its messages from now on, so call run(1) and ask again",
                 assertThrows(IllegalStateException.class, () -> run.received(0)).getMessage());
         assertEquals(2, run.run(1).received(0).rowCount());

@@ -36,19 +36,19 @@ public final class ModelFiles implements AutoCloseable {
 
     private final ModelFolder folder;
     private final Architecture architecture;
-    private final boolean legacy;
+    private final boolean withTokenizerSettings;
     private final Map<String, SafetensorsReader> shards = new LinkedHashMap<>();
     private final Map<String, String> shardOf = new LinkedHashMap<>();
 
     /** Checks the architecture and the headers of all files with tensors. */
     public ModelFiles(ModelFolder folder) {
-        this(folder, false);
+        this(folder, true);
     }
 
-    /** The same; with {@code legacy}, its tokenizer ignores tokenizer_config.json. */
-    public ModelFiles(ModelFolder folder, boolean legacy) {
+    /** Opens files whose checksum may lack tokenizer_config.json, which the tokenizer then ignores. */
+    public ModelFiles(ModelFolder folder, boolean withTokenizerSettings) {
         this.folder = folder;
-        this.legacy = legacy;
+        this.withTokenizerSettings = withTokenizerSettings;
         architecture = folder.architecture();
         try {
             for (String shard : folder.shards()) open(shard);
@@ -121,7 +121,7 @@ public final class ModelFiles implements AutoCloseable {
 
     /** A tokenizer that keeps this many tokens of a text, special ones included. */
     public Tokenizer tokenizer(int maxTokens) {
-        return new Tokenizer(folder, maxTokens, legacy);
+        return new Tokenizer(folder, maxTokens, withTokenizerSettings);
     }
 
     /** The names of all tensors. */

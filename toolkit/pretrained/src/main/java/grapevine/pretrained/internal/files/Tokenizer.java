@@ -31,15 +31,15 @@ public final class Tokenizer implements AutoCloseable {
     /**
      * Keeps {@code maxTokens} of a text, or all if that is 0.
      *
-     * @param legacy whether the settings are ignored
+     * @param withSettings whether tokenizer_config.json counts
      */
-    Tokenizer(ModelFolder folder, int maxTokens, boolean legacy) {
+    Tokenizer(ModelFolder folder, int maxTokens, boolean withSettings) {
         model = folder.name();
         this.maxTokens = maxTokens;
         requireLibrary(System.getProperty("os.name"), System.getProperty("os.arch"));
         Path libraries = Engines.cache(); // this also turns off DJL's downloads and telemetry
         Json file = TokenizerFile.read(folder);
-        if (legacy) cutsLeft = false;
+        if (!withSettings) cutsLeft = false;
         else {
             TokenizerSettings settings = new TokenizerSettings(folder, file);
             settings.apply();

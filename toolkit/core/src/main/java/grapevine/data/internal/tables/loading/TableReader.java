@@ -40,14 +40,12 @@ public final class TableReader {
     private final TableOptions options;
     private final Dialect dialect;
     private final ReaderRules rules;
-    private final Optional<SourceInputs> saved;
     private final MemoryBudget budget;
     private final Report report = new Report();
 
     /** A reader for one table, which may use a heap of so many bytes. */
     public TableReader(TableOptions options, Dialect dialect, ReaderRules rules, long heap) {
         this.rules = rules;
-        saved = rules.savedWith(options.seed());
         this.options = options;
         this.dialect = dialect;
         budget = new MemoryBudget(heap, Advice.ALL);
@@ -164,7 +162,7 @@ public final class TableReader {
         TestRows tests = testRows(files, tables);
         correct(tables);
         ExampleRows examples = new ExampleRows(name, tables, options, rules, tests.areGiven(), report);
-        TextSchema schema = new TextSchema(name, tables, column, options, saved, report);
+        TextSchema schema = new TextSchema(name, tables, column, options, rules.savedWith(options.seed()), report);
         examples.split(List.of(schema.numbered()), schema.label, schema.clients, true);
         TypedColumn clients = examples.clients(schema.clients);
         Function<int[], List<TextRows.Row>> rows = some -> TextSchema.rows(
@@ -185,6 +183,7 @@ public final class TableReader {
     private EncodedTable encode(String name, List<TextTable> tables, TestRows tests) {
         correct(tables);
         ExampleRows examples = new ExampleRows(name, tables, options, rules, tests.areGiven(), report);
+        Optional<SourceInputs> saved = rules.savedWith(options.seed()).filter(inputs -> inputs.table() != null);
         Schema schema = new Schema(name, tables, options, saved, report);
         int rows = schema.label.values.length;
         long copies = options.rows().length() + 1L; // the rows themselves, and each place in a window
