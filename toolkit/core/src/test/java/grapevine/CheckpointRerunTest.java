@@ -15,6 +15,7 @@ import grapevine.channel.ExponentialTime;
 import grapevine.channel.Quantized;
 import grapevine.data.Csv;
 import grapevine.data.Digits;
+import grapevine.data.Target;
 import grapevine.fixtures.ForgedRuns;
 import grapevine.fixtures.NotebookCells;
 import grapevine.fixtures.TestSize;
@@ -229,6 +230,15 @@ class CheckpointRerunTest {
         assertSays(
                 "held 40 rounds of another version",
                 () -> assertGoesOn(0, RING.run(50), saving(RING).run(50)));
+    }
+
+    @Test
+    void aPlainSaveOfARunWithANumericTargetServesAsACheckpoint() throws IOException {
+        Path table = Files.writeString(
+                folder.resolve("table.csv"), "x,y\n0,0.5\n1,2.5\n2,4.25\n3,6.5\n4,8.75\n5,10.5\n6,12.25\n7,14.5\n");
+        Experiment pair = Experiment.complete(2).batch(2).data(new Csv(table, "y").target(Target.NUMBER));
+        pair.run(10).save(file());
+        assertGoesOn(10, pair.run(20), saving(pair).run(20));
     }
 
     @Test

@@ -48,6 +48,11 @@ public final class Migrations {
         return OldSwitches.remove(type, components);
     }
 
+    /** Today's stored name of a record. */
+    public static String presentName(String stored) {
+        return OldRecords.presentName(stored);
+    }
+
     /** Settings from an upgraded file, in a form that today's checks accept. It may load the data. */
     public static Setup accepted(JsonObject file, Setup stored) {
         boolean refused = CorrectedRule.JOIN_BY_POSITION.heldIn(file) && !PositionalJoin.isJoinedByName(stored);

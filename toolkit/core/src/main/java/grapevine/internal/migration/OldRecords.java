@@ -6,7 +6,7 @@ import java.util.Map;
  * The schedules and times that releases up to 0.8.0 also had under a second name. A file has such a name if the value
  * was a part of another, such as a curriculum.
  */
-public final class OldRecords {
+final class OldRecords {
     private static final Map<String, String> REPLACED = Map.of(
             "grapevine.core.Schedule$Constant", "grapevine.schedules.ConstantRate",
             "grapevine.core.Schedule$Cosine", "grapevine.schedules.CosineDecay",
@@ -21,7 +21,7 @@ public final class OldRecords {
     private OldRecords() {}
 
     /** Today's stored name of a record. The components are the same. */
-    public static String presentName(String stored) {
+    static String presentName(String stored) {
         return REPLACED.getOrDefault(stored, stored);
     }
 }

@@ -61,7 +61,7 @@ public final class Checkpointer {
         this.loop = loop;
         this.copy = copy;
         saving = setup.checkpointEvery();
-        data = saving == null ? checksum : DataIdentity.of(setup.learning(), checksum);
+        data = DataIdentity.of(setup.learning(), checksum);
         store = saving == null ? null : new CheckpointStore(saving.path());
         probes = new CheckpointProbes(setup, loop);
         ownCode = saving != null && RunIdentity.hasOwnCode(setup);
@@ -84,8 +84,7 @@ public final class Checkpointer {
         RunIdentity then = RunIdentity.of(saved);
         start = then.start();
         probes.adopt(saved);
-        boolean sameData = DataIdentity.matches(data, then.data()) || DataIdentity.matches(then.data(), data);
-        if (!code.equals(then.code()) || !sameData) branch();
+        if (!code.equals(then.code()) || !DataIdentity.matches(then.data(), data)) branch();
         if (saving != null && Files.exists(saving.path()) && Files.isSameFile(saving.path(), file)) {
             store.adopt();
             keepForRerun(CheckpointSummary.callRoundsIn(saved));
@@ -100,7 +99,7 @@ public final class Checkpointer {
     /** Adds to a saved experiment what a later run needs to recognise it. */
     public void describe(JsonObject json) {
         if (!code.isEmpty()) json.addProperty(RunIdentity.CODE, code);
-        if (saving != null) json.addProperty(RunIdentity.DATA, data);
+        json.addProperty(RunIdentity.DATA, data);
         probes.writeTo(json);
         if (!start.isEmpty()) json.addProperty(RunIdentity.START, start);
         if (Double.isFinite(until)) json.addProperty(CheckpointSummary.UNTIL, until);

@@ -15,7 +15,7 @@ import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.graph.Topology;
 import grapevine.internal.code.Text;
-import grapevine.internal.migration.OldRecords;
+import grapevine.internal.migration.Migrations;
 import grapevine.internal.settings.Given;
 import grapevine.internal.stored.StoredGraphs;
 import grapevine.internal.stored.StoredNames;
@@ -223,7 +223,7 @@ public final class SettingsJson {
     private Class<? extends Record> search(String name, Class<?> expected, String what) {
         for (String room : ROOMS)
             try {
-                String binary = OldRecords.presentName("grapevine." + room + name.replace('.', '$'));
+                String binary = Migrations.presentName("grapevine." + room + name.replace('.', '$'));
                 Class<?> type = StoredNames.find(binary, SettingsJson.class.getClassLoader());
                 if (type.isRecord() && expected.isAssignableFrom(type)) return type.asSubclass(Record.class);
             } catch (ClassNotFoundException | LinkageError e) {
