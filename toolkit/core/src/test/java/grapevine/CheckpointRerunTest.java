@@ -236,7 +236,8 @@ class CheckpointRerunTest {
     void aPlainSaveOfARunWithANumericTargetServesAsACheckpoint() throws IOException {
         Path table = Files.writeString(
                 folder.resolve("table.csv"), "x,y\n0,0.5\n1,2.5\n2,4.25\n3,6.5\n4,8.75\n5,10.5\n6,12.25\n7,14.5\n");
-        Experiment pair = Experiment.complete(2).batch(2).data(new Csv(table, "y").target(Target.NUMBER));
+        Experiment pair =
+                Experiment.complete(2).model("linear").batch(2).data(new Csv(table, "y").target(Target.NUMBER));
         pair.run(10).save(file());
         assertGoesOn(10, pair.run(20), saving(pair).run(20));
     }

@@ -15,7 +15,6 @@ import grapevine.base.internal.stored.Persistent;
 import grapevine.base.internal.stored.Transient;
 import grapevine.checkpoint.RunState;
 import grapevine.internal.migration.Migrations;
-import grapevine.internal.migration.OldRecords;
 import grapevine.internal.stored.StoredNames;
 import java.io.IOException;
 import java.io.Serializable;
@@ -72,7 +71,7 @@ class StoredTypesTest {
         for (List<String> line : released())
             assertTrue(
                     found.contains(StoredNames.find(
-                            OldRecords.presentName(line.get(0)), getClass().getClassLoader())),
+                            Migrations.presentName(line.get(0)), getClass().getClassLoader())),
                     line.get(0));
     }
 
@@ -80,7 +79,7 @@ class StoredTypesTest {
     void aReleasedRecordKeepsItsComponentsAndMarksNewOnes() throws IOException, ClassNotFoundException {
         for (List<String> line : released()) {
             Class<?> type = StoredNames.find(
-                    OldRecords.presentName(line.get(0)), getClass().getClassLoader());
+                    Migrations.presentName(line.get(0)), getClass().getClassLoader());
             Map<String, Object> components = new LinkedHashMap<>();
             line.subList(1, line.size()).forEach(part -> components.put(part.replaceAll(".* ", ""), part));
             if (Migrations.upgrade(type, components).isPresent()) continue;
