@@ -33,7 +33,7 @@ public final class Finite {
         AtomicBoolean finite = new AtomicBoolean(true);
         Parallel.each("PyTorch", (size + JOB - 1) / JOB, job -> {
             int count = Math.min(JOB, size - job * JOB);
-            Blas.Matrix piece = new Blas.Matrix(1, count, numbers.slice(job * JOB, count));
+            FloatBuffer piece = numbers.slice(job * JOB, count);
             if (!Float.isFinite(Blas.ofThread().sumOfSquares(piece))) finite.set(false);
         });
         return finite.get();

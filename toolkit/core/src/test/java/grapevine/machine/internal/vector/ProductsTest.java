@@ -6,13 +6,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ai.djl.ndarray.NDManager;
 import grapevine.core.Engines;
-import grapevine.machine.Blas;
 import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -77,18 +74,5 @@ class ProductsTest {
         Arena arena = Arena.ofThread();
         for (float two : Products.multiply(arena.ones(5, 2), arena.ones(2, 19), stored(none, 5))
                 .toArray()) assertEquals(2, two);
-    }
-
-    @Test
-    @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
-    void blasMultipliesInItsThreeForms() {
-        Blas.Matrix A = new Blas.Matrix(2, 2), C = new Blas.Matrix(2, 2);
-        A.numbers().put(0, new float[] {1, 2, 3, 4});
-        Blas.ofThread().multiplyTransposed(A, A, C); // 5 11 11 25
-        Blas.ofThread().multiply(A, A, 1, C); // + 7 10 15 22
-        Blas.ofThread().transposeAndMultiply(A, A, 1, C); // + 10 14 14 20
-        float[] found = new float[4];
-        C.numbers().get(0, found);
-        assertArrayEquals(new float[] {22, 35, 40, 67}, found);
     }
 }
