@@ -1,13 +1,17 @@
 package grapevine;
 
+import static grapevine.core.Records.require;
+
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import grapevine.base.internal.UserNotes;
 import grapevine.checkpoint.Checkpoint;
+import grapevine.core.GradientPrivacy;
 import grapevine.data.internal.io.FileLocks;
 import grapevine.internal.migration.Migrations;
 import grapevine.internal.migration.OldData;
 import grapevine.internal.running.Runner;
+import grapevine.internal.saving.DataIdentity;
 import grapevine.internal.saving.EditedCode;
 import grapevine.internal.saving.OwnCode;
 import grapevine.internal.saving.RunIdentity;
@@ -154,7 +158,7 @@ final class RunFile {
 
     private static Setup resumed(JsonObject saved, Path file, Setup typed) {
         Saved.call(saved); // a file without one is damaged
-        UnaryOperator<Setup> withData = settings -> OldData.ofRun(RunInputs.restore(settings, saved), saved);
+        UnaryOperator<Setup> withData = settings -> RunInputs.restore(OldData.ofRun(settings, saved), saved);
         Setup chosen = typed == null
                 ? Saved.read(saved, file, stored -> withData.apply(DataFiles.onThisSystem(stored)), READER)
                 : withData.apply(Migrations.asTypedFor(saved, typed));
@@ -164,14 +168,23 @@ final class RunFile {
             System.err.println("The code of " + edited + ", or a variable that it reads, has changed since " + file
                     + " was saved. Further rounds use it as it is now.");
         JsonElement data = saved.get(RunInputs.CHECKSUM);
-        if (data != null && !data.getAsString().equals(setup.learning().checksum()))
-            System.err.println("The data have changed since " + file
-                    + " was saved. Its models may have been trained on examples that are now tested.");
+        if (data != null && !data.getAsString().equals(setup.learning().checksum())) dataHaveChanged(setup, file);
         Migrations.correctedRules(saved, List.of(setup))
                 .map(rules -> file + " goes on under today's rules. In its rounds so far, " + rules + ".")
                 .or(() -> Corrections.note(
                         RunIdentity.revision(saved), file, "run the experiment instead of resuming it"))
                 .ifPresent(UserNotes::print);
         return setup;
+    }
+
+    /** The privacy of earlier gradients follows from the clients' numbers of examples, so it needs the same data. */
+    private static void dataHaveChanged(Setup setup, Path file) {
+        require(
+                !DataIdentity.isOwn(setup.learning())
+                        || setup.training().trainWith().stream().noneMatch(GradientPrivacy.class::isInstance),
+                "resume(path) needs the data with which a private run was saved, since its epsilon depends on them, got"
+                        + " changed data for " + file + "; put the earlier data back, or run the experiment again");
+        System.err.println("The data have changed since " + file
+                + " was saved. Its models may have been trained on examples that are now tested.");
     }
 }

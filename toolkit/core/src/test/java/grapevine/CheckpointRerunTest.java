@@ -256,9 +256,9 @@ class CheckpointRerunTest {
                 "on other data",
                 () -> assertGoesOn(0, pair.get().run(20), saving(pair.get()).run(20)));
         Files.writeString(table, rows + "0.65,b\n");
-        Run.resume(file()).run(10); // keeps its test rows and scales, unlike a new run
+        Run.resume(file()).run(10);
         assertSays(
-                "on other data",
+                "began differently",
                 () -> assertGoesOn(0, pair.get().run(40), saving(pair.get()).run(40)));
     }
 

@@ -57,6 +57,13 @@ class CorrectedRulesTest {
     }
 
     @Test
+    void aRunWhoseMessagesHadNoKindsIsNotToldToNameThem() {
+        String told = notes(() -> Run.resume(file("0.7.0", "legacy-choco.run")).run(2).close());
+        assertTrue(told.contains("as if it were a model"), told);
+        assertFalse(told.contains("sends other messages"), told);
+    }
+
+    @Test
     void aFurtherRoundTakesAsLongAsOneOfANewRun() {
         try (Run old = Run.resume(file("0.8.0", "legacy.run"));
                 Run fresh = old.experiment().run(1)) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
@@ -16,10 +17,11 @@ import grapevine.data.LibSvm;
 import grapevine.data.Source;
 import grapevine.data.Standardised;
 import grapevine.data.Target;
-import grapevine.data.Window;
+import grapevine.fixtures.ForgedRuns;
 import grapevine.fixtures.SavedRunFile;
 import grapevine.internal.migration.OldReaders;
 import grapevine.internal.settings.FromData;
+import grapevine.privacy.DpSgd;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -165,30 +167,46 @@ class RunInputsTest {
     }
 
     @Test
-    void aRunWhoseTableHasGrownIsTestedOnTheSameRowsAndTrainsOnTheNewOnes() throws IOException {
-        IntFunction<String> row = i -> i * 37 % 101 + "," + (i < 50 ? "clay" : i < 100 ? "sand" : "peat") + "," + i % 2;
-        Csv csv = new Csv(write("t.csv", "x,soil,label", 100, row), "label");
-        Dataset before = csv.load();
-        Path file = saved(csv);
-        write("t.csv", "x,soil,label", 130, row);
+    void aRunKeepsItsRowsIfAReaderNoLongerSkipsOne() throws IOException {
+        Csv csv = new Csv(write("t.csv", "x,label", 41, i -> i == 40 ? "Total,3" : "k" + i % 3 + "," + i % 7), "label");
+        assertSurvivesCorrection(OldReaders.totalsByName(csv), csv);
+    }
 
-        try (Run run = resume(file, CHANGED, KEPT).run(1)) {
-            assertArrayEquals(before.test().features(), data(run).test().features());
-            assertEquals(110, data(run).train().size());
+    /** The forged checksum stands for a reader that made other numbers of the same cells. */
+    @Test
+    void aRunKeepsItsTestRowsIfCellsAreReadDifferently() throws IOException {
+        Csv csv = OldReaders.equalRowsTogether(new Csv(coarse("t.csv", 0), "label").fillMissing(true));
+        Path file = ForgedRuns.replaced(saved(csv), '"' + csv.load().checksum() + '"', "\"other\"");
+        try (Run run = resume(file, KEPT, CHANGED)) {
+            assertArrayEquals(csv.load().test().features(), data(run).test().features());
         }
     }
 
     @Test
-    void aSeriesKeepsItsWindowsIfACellIsEdited() throws IOException {
-        Csv csv = new Csv(write("t.csv", "x,y", 60, i -> i % 7 + "," + i * 0.37), "y").window(new Window(3).horizon(1));
-        Dataset before = csv.load();
+    void aChangedFileIsReadAsByANewExperiment() throws IOException {
+        IntFunction<String> row = i -> i * 37 % 101 + "," + (i < 80 || i % 2 == 0 ? "train" : "test") + "," + i % 3;
+        Csv csv = new Csv(write("t.csv", "x,fold,label", 100, row), "label").splitBy("fold");
         Path file = saved(csv);
-        write("t.csv", "x,y", 60, i -> (i == 0 ? 1000 : i % 7) + "," + i * 0.37);
-
+        write("t.csv", "x,fold,label", 130, row);
         try (Run run = resume(file, CHANGED, KEPT)) {
-            assertArrayEquals(before.test().features(), data(run).test().features());
-            assertArrayEquals(before.test().targets(), data(run).test().targets());
+            assertEquals(on(csv), run.experiment());
+            assertEquals(25, data(run).test().size());
         }
+    }
+
+    @Test
+    void aPrivateRunIsRefusedOnAGrownFileWhichWouldLowerItsEpsilon() throws IOException {
+        IntFunction<String> row = i -> i * 37 % 101 + "," + i % 2;
+        Path file = folder.resolve("private.run");
+        on(new Csv(write("t.csv", "x,label", 100, row), "label"))
+                .trainWith(new DpSgd(1, 1))
+                .run(2)
+                .save(file)
+                .close();
+        write("t.csv", "x,label", 200, row);
+        assertTrue(assertThrows(IllegalArgumentException.class, () -> Run.resume(file))
+                .getMessage()
+                .startsWith("resume(path) needs the data with which a private run was saved"));
     }
 
     @Test

@@ -15,6 +15,7 @@ import grapevine.data.internal.tables.CellEdits.Rescaling;
 import grapevine.data.internal.tables.CellFormat;
 import grapevine.data.internal.tables.Dialect;
 import grapevine.data.internal.tables.RowChoices;
+import grapevine.data.internal.tables.SourceInputs;
 import grapevine.data.internal.tables.TableOptions;
 import grapevine.data.internal.tables.loading.ReaderRules;
 import grapevine.data.internal.tables.loading.SiteFiles;
@@ -22,6 +23,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.zip.CRC32C;
+import org.apache.commons.io.FileUtils;
 
 /**
  * A table of your own: a CSV, Excel, Parquet, JSON or ARFF file with one column of labels, and numbers, dates or words in the others.
@@ -503,8 +506,20 @@ public record Csv(
     /** Reads the file anew, and prints no notes. */
     Dataset read() {
         return rules.reader() != null
-                ? TableSources.dataset("Csv", rules.reader().read(file, options()))
-                : TableSources.read("Csv", options(), dialect(), rules, reader -> reader.read(siteFiles()));
+                ? TableSources.dataset(this::named, rules.reader().read(file, options()))
+                : TableSources.read(this::named, options(), dialect(), rules, reader -> reader.read(siteFiles()));
+    }
+
+    /** The split and the encoding with the checksum of the files from which they came. */
+    SourceInputs named(SourceInputs inputs) {
+        CRC32C sum = new CRC32C();
+        for (Path one : siteFiles().all())
+            try {
+                FileUtils.checksum(one.toFile(), sum);
+            } catch (IOException e) {
+                throw Reading.unreadable(one, e);
+            }
+        return inputs.of("Csv", Long.toHexString(sum.getValue()));
     }
 
     TableOptions options() {

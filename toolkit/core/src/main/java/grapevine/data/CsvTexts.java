@@ -3,7 +3,6 @@ package grapevine.data;
 import static grapevine.core.Records.require;
 
 import grapevine.core.Quoted;
-import grapevine.core.Records;
 import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.data.internal.io.Memory;
@@ -74,7 +73,7 @@ public record CsvTexts(Csv table, String column) implements TextSource {
         Notes.print(rows.name(), rows.notes());
         return new Contents(
                 new Texts(rows.name(), rows.classes(), rows.clients(), examples(rows.train()), examples(rows.test())),
-                Records.with(rows.inputs(), "source", "Csv"));
+                table.named(rows.inputs()));
     }
 
     private static List<Texts.Example> examples(List<TextRows.Row> rows) {

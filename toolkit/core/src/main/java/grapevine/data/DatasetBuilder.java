@@ -88,7 +88,7 @@ final class DatasetBuilder {
         ColumnEncoding label = data.numeric()
                 ? ColumnEncoding.ofFloats("label")
                 : ColumnEncoding.ofWords("label", data.classes(), true);
-        return data.splitBy(SourceInputs.byPosition(source, seed, drawn, label));
+        return data.splitBy(SourceInputs.byPosition(source, train.size(), seed, drawn, label));
     }
 
     private void noteLargeFeatures(float[] features) {

@@ -38,7 +38,7 @@ public record HeldOut(Source source, double share, long seed, @Transient ReaderR
     public Dataset change(Dataset all) {
         List<int[]> parts = positions(all);
         return all.with(all.train().at(parts.get(1)), all.train().at(parts.get(0)))
-                .splitBy(SourceInputs.byPosition("HeldOut", seed, parts, null));
+                .splitBy(SourceInputs.byPosition("HeldOut", all.train().size(), seed, parts, null));
     }
 
     /** The positions that are held out, and those that remain. */

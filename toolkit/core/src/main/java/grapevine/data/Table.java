@@ -62,7 +62,7 @@ final class Table {
         for (int i : parts.get(1)) train.add(rows.get(i), labels.get(i));
         Records.require(test.size() != 0, name + " needs different rows, got " + size() + " copies of one" + why);
         return train.with(test, name, classes)
-                .splitBy(SourceInputs.byPosition(source.getClass().getSimpleName(), seed, parts, null));
+                .splitBy(SourceInputs.byPosition(source.getClass().getSimpleName(), size(), seed, parts, null));
     }
 
     /** A data set of these rows for training and others for testing, both standardised by the statistics of these. */

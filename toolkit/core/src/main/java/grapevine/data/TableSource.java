@@ -333,7 +333,11 @@ public record TableSource(
                 table,
                 Arrays.asList(options, test, rules),
                 () -> Notes.print(TableSources.read(
-                        "TableSource", options, Dialect.AUTO, rules, reader -> reader.read(table, test))));
+                        inputs -> inputs.of("TableSource", inputs.contents()),
+                        options,
+                        Dialect.AUTO,
+                        rules,
+                        reader -> reader.read(table, test))));
     }
 
     @Override

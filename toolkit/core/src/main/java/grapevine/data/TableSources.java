@@ -6,6 +6,7 @@ import grapevine.data.internal.tables.Dialect;
 import grapevine.data.internal.tables.Metadata;
 import grapevine.data.internal.tables.RowChoices;
 import grapevine.data.internal.tables.Scaling;
+import grapevine.data.internal.tables.SourceInputs;
 import grapevine.data.internal.tables.TableOptions;
 import grapevine.data.internal.tables.loading.EncodedTable;
 import grapevine.data.internal.tables.loading.ReaderRules;
@@ -14,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** What {@link Csv} and {@link TableSource} share: their options go to the reader, and its rows become a data set. */
@@ -62,12 +64,12 @@ final class TableSources {
     }
 
     static Dataset read(
-            String source,
+            UnaryOperator<SourceInputs> named,
             TableOptions options,
             Dialect dialect,
             ReaderRules rules,
             Function<TableReader, EncodedTable> read) {
-        return withReader(options, dialect, rules, read.andThen(table -> dataset(source, table)));
+        return withReader(options, dialect, rules, read.andThen(table -> dataset(named, table)));
     }
 
     static <T> T withReader(TableOptions options, Dialect dialect, ReaderRules rules, Function<TableReader, T> read) {
@@ -81,8 +83,8 @@ final class TableSources {
         }
     }
 
-    static Dataset dataset(String source, EncodedTable table) {
-        Metadata metadata = table.metadata().splitBy(Records.with(table.inputs(), "source", source));
+    static Dataset dataset(UnaryOperator<SourceInputs> named, EncodedTable table) {
+        Metadata metadata = table.metadata().splitBy(named.apply(table.inputs()));
         List<Integer> shape = table.metadata().encoding().shape();
         if (!table.classes().isEmpty())
             return new Dataset(

@@ -66,7 +66,7 @@ class EarlierFilesTest {
     @Tag("slow")
     void runsOnPhotosGoOnWithThumbnails() {
         for (String name : List.of("features", "resnet"))
-            assertContains("read as when the experiment was saved", goesOnAsBefore(name, null));
+            assertContains("read as they were when this was saved", goesOnAsBefore(name, null));
         goesOnAsBefore("features", TWO.data(features(PHOTOS)).model("softmax"));
         goesOnAsBefore("resnet", TWO.data(PHOTOS).model(resNet()).gossipSgd(20));
         goesOnAsBefore("resnet", TWO.data(PHOTOS.size(32)).model(resNet()).gossipSgd(20));

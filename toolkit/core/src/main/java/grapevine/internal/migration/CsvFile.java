@@ -136,7 +136,8 @@ record CsvFile(OldSplit split) implements ReaderRules.FileReader {
                 encode.apply(train),
                 encode.apply(test),
                 Metadata.NONE.with("encoding", encoding),
-                new SourceInputs("", options.seed(), named.apply(test), named.apply(train), label.encoding, encoding));
+                new SourceInputs(
+                        "", "", options.seed(), named.apply(test), named.apply(train), label.encoding, encoding));
     }
 
     /** The label and then the features. The line of each row is added to the list. */

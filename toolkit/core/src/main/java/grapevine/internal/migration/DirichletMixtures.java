@@ -1,9 +1,15 @@
 package grapevine.internal.migration;
 
+import com.google.gson.JsonObject;
 import grapevine.base.internal.stored.Persistent;
+import grapevine.data.Dirichlet;
+import grapevine.data.DirichletSizes;
 import grapevine.data.Imbalance;
 import grapevine.data.Partition;
+import grapevine.data.SizeRatio;
 import grapevine.data.internal.sampling.Pools;
+import grapevine.internal.settings.FromData;
+import grapevine.internal.settings.Setup;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -29,6 +35,20 @@ record DirichletMixtures(double alpha) implements Partition {
         public double[] shares(int clients, RandomGenerator random) {
             return mixture(beta, clients, random);
         }
+    }
+
+    /** Settings whose label skew and sizes are of this kind if those of a saved run are, since nobody can type them. */
+    static Setup asTyped(Setup typed, JsonObject run) {
+        if (!(typed.learning() instanceof FromData from)) return typed;
+        String saved = String.valueOf(run.getAsJsonObject("chosen").get("learning"));
+        Setup setup = typed;
+        if (from.partition() instanceof Dirichlet skew && saved.contains("\"DirichletMixtures\""))
+            setup = setup.with("partition", new DirichletMixtures(skew.alpha()));
+        if (!saved.contains("\"DirichletMixtures.Sizes\"")) return setup;
+        if (from.imbalance() instanceof SizeRatio sizes) return setup.with("imbalance", new Sizes(sizes.beta()));
+        return from.imbalance() instanceof DirichletSizes sizes
+                ? setup.with("imbalance", new Sizes(sizes.beta()))
+                : setup;
     }
 
     @Override

@@ -8,10 +8,6 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonPrimitive;
 import grapevine.algorithms.GossipSgd;
 import grapevine.algorithms.KlAdam;
-import grapevine.data.Dirichlet;
-import grapevine.data.DirichletSizes;
-import grapevine.data.SizeRatio;
-import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Setup;
 import java.nio.file.Path;
 import java.util.Map;
@@ -72,13 +68,6 @@ final class Format3 {
         if (typed.observation().evaluateEvery() == null) setup = setup.with("evaluateEvery", 10);
         if (typed.algorithm() instanceof KlAdam adam && adam.order() == new KlAdam().order())
             setup = setup.with("algorithm", adam.order(GossipSgd.Order.SIMULTANEOUS));
-        if (!(typed.learning() instanceof FromData from)) return setup;
-        if (from.partition() instanceof Dirichlet skew)
-            setup = setup.with("partition", new DirichletMixtures(skew.alpha()));
-        if (from.imbalance() instanceof SizeRatio sizes)
-            setup = setup.with("imbalance", new DirichletMixtures.Sizes(sizes.beta()));
-        if (from.imbalance() instanceof DirichletSizes sizes)
-            setup = setup.with("imbalance", new DirichletMixtures.Sizes(sizes.beta()));
         return setup;
     }
 

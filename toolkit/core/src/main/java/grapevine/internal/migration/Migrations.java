@@ -61,7 +61,7 @@ public final class Migrations {
 
     /** What a line of code meant when this run began. */
     public static Setup asTypedFor(JsonObject run, Setup typed) {
-        return begunInFormat3(run) ? Format3.asTyped(typed, run) : typed;
+        return DirichletMixtures.asTyped(begunInFormat3(run) ? Format3.asTyped(typed, run) : typed, run);
     }
 
     /** Whether a run began in format 3, even if it was saved again. */

@@ -16,7 +16,6 @@ import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.sources.ImageSizes;
 import grapevine.internal.sources.NestedSources;
-import grapevine.internal.stored.Corrections;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -31,11 +30,13 @@ public final class OldData {
             UP_TO_0_5 = Records.with(UP_TO_0_7, "totalsByName", true),
             UP_TO_0_4 = Records.with(UP_TO_0_5, "undeclared", true);
 
+    private static final int SINCE_0_8 = 6; // a revision
+
     private OldData() {}
 
     /** The settings of a saved run, with the reader of its data. If it has no checksum, its format tells the reader. */
     public static Setup ofRun(Setup setup, JsonObject run) {
-        if (Migrations.revision(run) >= Corrections.REVISION) return setup;
+        if (run.has("inputs") && Migrations.revision(run) >= SINCE_0_8) return setup; // no old reader has read them
         String checksum = run.has("data")
                 ? run.get("data").getAsString()
                 : plain(setup, Format3.isMigrated(run) ? OldSplit.ROW_BY_ROW : OldSplit.EQUAL_ROWS_TOGETHER)
@@ -55,7 +56,8 @@ public final class OldData {
                 .findFirst()
                 .orElse(setup);
         if (!found.equals(setup))
-            UserNotes.print("The data are read as when the experiment was saved. A new one reads them otherwise.");
+            UserNotes.print(
+                    "The data are read as they were when this was saved. A new experiment would read them differently.");
         return withAnyOutputs(found);
     }
 

@@ -34,9 +34,12 @@ final class OldSwitches {
             Map.of("EarlierSplit", "source", "UngroupedSplit", "source", "EarlierTable", "table");
 
     private final JsonArray removed = new JsonArray();
+    private final boolean withForks; // whether the rules before a fork count too
     private boolean any;
 
-    private OldSwitches() {}
+    private OldSwitches(boolean withForks) {
+        this.withForks = withForks;
+    }
 
     /** Whether an upgraded file had this switch, such as {@code Channel.legacy} or {@code noOverlap}. */
     static boolean had(JsonObject file, String name) {
@@ -45,15 +48,17 @@ final class OldSwitches {
 
     /** Upgrades all settings within a file. */
     static void remove(JsonObject file) {
-        new OldSwitches().removeAll(file);
+        new OldSwitches(true).removeAll(file);
     }
 
     /** Upgrades the settings of a run, whose state has one more switch among these numbers. */
     static void removeFromRun(JsonObject run, Map<String, JsonElement> numbers) {
-        OldSwitches switches = new OldSwitches();
+        OldSwitches switches = new OldSwitches(false);
         if (numbers.get("network.") instanceof JsonObject network
                 && new JsonPrimitive(false).equals(network.get("withoutTrials"))) switches.note("trials", true);
         switches.removeAll(run);
+        if (had(run, "Channel.legacy") && numbers.get("network.") instanceof JsonObject network)
+            network.add("pattern", new JsonArray()); // it describes the same messages without their kinds
     }
 
     /** Upgrades a record of a job; the result stands for it if it was a wrapper. */
@@ -92,6 +97,6 @@ final class OldSwitches {
 
     private void note(String name, boolean last) {
         any = true;
-        if (last) removed.add(name);
+        if (last || withForks) removed.add(name);
     }
 }

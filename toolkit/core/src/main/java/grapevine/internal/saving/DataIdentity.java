@@ -30,14 +30,16 @@ public final class DataIdentity {
 
     /** The identity of data whose checksum is known. */
     static String of(Learning learning, String checksum) {
-        if (!(learning instanceof FromData from) || !isOwn(from)) return checksum;
+        if (!(learning instanceof FromData from) || !isOwn(learning)) return checksum;
         String details = details(from.source().load().metadata());
         return details.equals(details(Metadata.NONE))
                 ? checksum
                 : checksum + PLUS + DigestUtils.sha256Hex(details).substring(0, DIGITS);
     }
 
-    private static boolean isOwn(FromData from) {
+    /** Whether the data are a user's, which may change under the same settings. */
+    public static boolean isOwn(Learning learning) {
+        if (!(learning instanceof FromData from)) return false;
         return DataFiles.namesFiles(from.data())
                 || inMemory(from)
                 || OwnCode.records(from.data()).findAny().isPresent();

@@ -25,7 +25,6 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -64,20 +63,29 @@ public final class RunInputs {
         run.add(NAME, json);
     }
 
-    /** The settings of a saved run, which take over its test rows and encoding if their data would now be others. */
+    /**
+     * The settings of a saved run, which take over its test rows and encoding if the same files would now give other
+     * examples. If a table's cells are read differently too, the run gets the checksum of these.
+     */
     public static Setup restore(Setup setup, JsonObject run) {
         if (!run.has(NAME) || !(setup.learning() instanceof FromData from)) return setup;
         String checksum = run.get(CHECKSUM).getAsString();
         if (from.hasChecksum(checksum)) return setup;
-        List<SourceInputs> left = new ArrayList<>(Arrays.asList(GSON.fromJson(run.get(NAME), SourceInputs[].class)));
-        FromData restored = Records.with(from, "data", NestedSources.withRules(from.data(), one -> rules(one, left)));
+        List<SourceInputs> saved = List.of(GSON.fromJson(run.get(NAME), SourceInputs[].class)),
+                left = new ArrayList<>(saved);
+        FromData data = Records.with(from, "data", NestedSources.withRules(from.data(), one -> rules(one, left)));
+        Setup restored = setup.with("learning", data);
         try {
-            if (restored.checksum().equals(checksum))
-                UserNotes.print("The data keep the test rows and the encoding with which the run was saved.");
-            return setup.with("learning", restored);
+            SourceInputs first = saved.get(0);
+            boolean same = new RunInputs(restored, Optional.of(data.source().load()))
+                    .sources.stream().limit(1).anyMatch(now -> now.contents().equals(first.contents()));
+            if (!same || !(first.source().equals("Csv") || data.checksum().equals(checksum))) return setup;
         } catch (IllegalArgumentException otherColumns) {
             return setup; // whose data have changed, or are refused too
         }
+        run.addProperty(CHECKSUM, data.checksum());
+        UserNotes.print("The data keep the test rows and the encoding with which the run was saved.");
+        return restored;
     }
 
     /** Takes the inputs of a source out of the list, if they come next. */

@@ -128,7 +128,13 @@ final class ExampleRows {
     /** The split, as a saved run holds it with this encoding; {@code table} is null for texts. */
     SourceInputs inputs(ColumnEncoding label, TableEncoding table) {
         return new SourceInputs(
-                "", options.seed(), lines(heldOutRows), lines(testsGiven ? new int[0] : trainingRows), label, table);
+                "",
+                String.valueOf(rows),
+                options.seed(),
+                lines(heldOutRows),
+                lines(testsGiven ? new int[0] : trainingRows),
+                label,
+                table);
     }
 
     private long[] lines(int[] some) {
