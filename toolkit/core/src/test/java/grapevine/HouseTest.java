@@ -192,7 +192,7 @@ class HouseTest {
                         .toList());
     }
 
-    /** Such a method would be kept for good, and its internal type with it. */
+    /** Tab would offer such a method, although users cannot call it. */
     @Test
     void noPublicMethodOfAnAlgorithmNamesAnInternalType() {
         assertEquals(
