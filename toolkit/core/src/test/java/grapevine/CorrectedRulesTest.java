@@ -58,7 +58,8 @@ class CorrectedRulesTest {
 
     @Test
     void aRunWhoseMessagesHadNoKindsIsNotToldToNameThem() {
-        String told = notes(() -> Run.resume(file("0.7.0", "legacy-choco.run")).run(2).close());
+        String told =
+                notes(() -> Run.resume(file("0.7.0", "legacy-choco.run")).run(2).close());
         assertTrue(told.contains("as if it were a model"), told);
         assertFalse(told.contains("sends other messages"), told);
     }

@@ -20,11 +20,13 @@ import grapevine.data.internal.tables.TableOptions;
 import grapevine.data.internal.tables.loading.ReaderRules;
 import grapevine.data.internal.tables.loading.SiteFiles;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.zip.CRC32C;
-import org.apache.commons.io.FileUtils;
+import java.util.zip.CheckedInputStream;
+import org.apache.commons.io.IOUtils;
 
 /**
  * A table of your own: a CSV, Excel, Parquet, JSON or ARFF file with one column of labels, and numbers, dates or words in the others.
@@ -514,8 +516,8 @@ public record Csv(
     SourceInputs named(SourceInputs inputs) {
         CRC32C sum = new CRC32C();
         for (Path one : siteFiles().all())
-            try {
-                FileUtils.checksum(one.toFile(), sum);
+            try (InputStream in = new CheckedInputStream(Files.newInputStream(one), sum)) {
+                IOUtils.consume(in);
             } catch (IOException e) {
                 throw Reading.unreadable(one, e);
             }
