@@ -18,6 +18,18 @@ import java.util.stream.Stream;
 
 /** Upgrades the stored settings of any release to today's, and says which of their rules have been corrected since. */
 public final class Migrations {
+    /** The second names of schedules and times up to 0.8.0, which a file has if the value was a part of another. */
+    private static final Map<String, String> REPLACED = Map.of(
+            "grapevine.core.Schedule$Constant", "grapevine.schedules.ConstantRate",
+            "grapevine.core.Schedule$Cosine", "grapevine.schedules.CosineDecay",
+            "grapevine.core.Schedule$Inverse", "grapevine.schedules.InverseDecay",
+            "grapevine.core.Schedule$Steps", "grapevine.schedules.StepDecay",
+            "grapevine.core.Schedule$Warmup", "grapevine.schedules.Warmup",
+            "grapevine.channel.DeprecatedTimes$Constant", "grapevine.channel.ConstantTime",
+            "grapevine.channel.DeprecatedTimes$Exponential", "grapevine.channel.ExponentialTime",
+            "grapevine.channel.DeprecatedTimes$LogNormal", "grapevine.channel.LogNormalTime",
+            "grapevine.channel.DeprecatedTimes$Stragglers", "grapevine.channel.Stragglers");
+
     private Migrations() {}
 
     /** Reads a saved run of any release, with today's form of its settings. */
@@ -50,7 +62,7 @@ public final class Migrations {
 
     /** Today's stored name of a record. */
     public static String presentName(String stored) {
-        return OldRecords.presentName(stored);
+        return REPLACED.getOrDefault(stored, stored);
     }
 
     /** Settings from an upgraded file, in a form that today's checks accept. It may load the data. */

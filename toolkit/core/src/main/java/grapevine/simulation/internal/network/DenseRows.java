@@ -93,7 +93,7 @@ record DenseRows(Exchange exchange, Broadcast way, NDList parts, MessageRules ru
     private String look() {
         StringJoiner look = new StringJoiner(", ");
         for (int part = 0; part < parts.size(); part++)
-            look.add(rules.kind(part) + " " + parts.get(part).size(1));
+            look.add(rules.spec().kind(part) + " " + parts.get(part).size(1));
         return look.toString();
     }
 

@@ -67,7 +67,7 @@ record MeanAnswer(Exchange exchange, DenseRows.Encoded uploads, MessageRules rul
                 exchange,
                 "mean " + id.call() + " " + part + " " + id.name(),
                 MessageId.ALL,
-                rules.kind(part),
+                rules.spec().kind(part),
                 Optional.ofNullable(rules.spec().layouts().get(part)));
     }
 

@@ -123,8 +123,10 @@ public record MessageRules(RunPlan plan, MessageSpec spec, Merge merge, Optional
     /** Whether a part is compressed. Copies of a positive part cannot start at 0, so its first message is complete. */
     boolean compresses(int part, long width, DataType type, boolean first) {
         if (channel().compress() == null || !type.isFloating() || width == 0) return false;
-        return kind(part) != MessageKind.COUNTER
-                && !(kind(part) == MessageKind.POSITIVE && first && channel().remembers());
+        return spec.kind(part) != MessageKind.COUNTER
+                && !(spec.kind(part) == MessageKind.POSITIVE
+                        && first
+                        && channel().remembers());
     }
 
     boolean compresses(int part, NDArray A, boolean first) {
@@ -150,10 +152,6 @@ public record MessageRules(RunPlan plan, MessageSpec spec, Merge merge, Optional
         return plan.channel();
     }
 
-    MessageKind kind(int part) {
-        return spec.kind(part);
-    }
-
     NDArray counter(NDList parts) {
         return parts.get(kinds().indexOf(MessageKind.COUNTER));
     }
@@ -167,14 +165,9 @@ public record MessageRules(RunPlan plan, MessageSpec spec, Merge merge, Optional
         return route() == Route.COUNTED_SHARES ? gamma / (channel().staleness() + 1.0) : gamma;
     }
 
-    /** Whether a merge takes CHOCO's step. A server merges what arrives, and has no model of its own to correct. */
-    boolean correctsCompression() {
-        return plan.compressesBetweenClients();
-    }
-
     /** Whether an array as wide as the models lacks CHOCO's step only because nothing is declared about it. */
     public boolean leavesModelsUncorrected(NDList parts) {
-        return correctsCompression()
+        return plan.compressesBetweenClients()
                 && kinds().isEmpty()
                 && IntStream.range(0, parts.size())
                         .anyMatch(part -> parts.get(part).getShape().tail()
@@ -186,7 +179,7 @@ public record MessageRules(RunPlan plan, MessageSpec spec, Merge merge, Optional
 
     /** Whether an algorithm that reads each message gets this part with CHOCO's step in it. */
     boolean correctsReceived(int part) {
-        return correctsCompression() && !kinds().isEmpty() && kind(part) == MessageKind.MODEL;
+        return plan.compressesBetweenClients() && !kinds().isEmpty() && spec.kind(part) == MessageKind.MODEL;
     }
 
     /**
@@ -197,13 +190,13 @@ public record MessageRules(RunPlan plan, MessageSpec spec, Merge merge, Optional
         if (!keepsPositiveParts()) return copies;
         NDList own = new NDList();
         for (int part = 0; part < parts.size(); part++)
-            own.add((kind(part) == MessageKind.POSITIVE ? parts : copies).get(part));
+            own.add((spec.kind(part) == MessageKind.POSITIVE ? parts : copies).get(part));
         return own;
     }
 
     /** Whether {@link #own} takes some parts as they are now, whatever the age of the copies. */
     boolean keepsPositiveParts() {
-        return correctsCompression() && kinds().contains(MessageKind.POSITIVE);
+        return plan.compressesBetweenClients() && kinds().contains(MessageKind.POSITIVE);
     }
 
     /**
@@ -217,7 +210,7 @@ public record MessageRules(RunPlan plan, MessageSpec spec, Merge merge, Optional
     /** The neighbours' copy of a part after its message; {@code known} is that before it. */
     NDArray compressed(int part, NDArray A, Optional<NDArray> known, IntFunction<RandomGenerator> random) {
         if (!compresses(part, A, known.isEmpty())) return A;
-        if (kind(part) != MessageKind.POSITIVE) return byCompressor(part, A, known, random);
+        if (spec.kind(part) != MessageKind.POSITIVE) return byCompressor(part, A, known, random);
         return byCompressor(part, log(A), known.map(MessageRules::log), random).exp();
     }
 
@@ -239,7 +232,7 @@ public record MessageRules(RunPlan plan, MessageSpec spec, Merge merge, Optional
 
     /** What arrives of a part if attackers forge its rows. They cannot send what receivers know to be impossible. */
     NDArray forged(int part, NDArray rows, UnaryOperator<NDArray> attack) {
-        if (kind(part) == MessageKind.COUNTER) return rows;
+        if (spec.kind(part) == MessageKind.COUNTER) return rows;
         DataType type = rows.getDataType();
         if (type == DataType.BOOLEAN)
             return attack.apply(rows.toType(DataType.FLOAT64, true)).neq(0);
@@ -251,6 +244,6 @@ public record MessageRules(RunPlan plan, MessageSpec spec, Merge merge, Optional
                     .toType(type, false);
         }
         NDArray forged = attack.apply(rows);
-        return kind(part) == MessageKind.POSITIVE ? NDArrays.where(forged.gt(0), forged, rows) : forged;
+        return spec.kind(part) == MessageKind.POSITIVE ? NDArrays.where(forged.gt(0), forged, rows) : forged;
     }
 }

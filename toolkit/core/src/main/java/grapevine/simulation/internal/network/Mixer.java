@@ -132,7 +132,7 @@ public final class Mixer {
         if (rules.how().isEmpty() || (rules.linear() && plan.channel().compress() != null))
             return arrival.average(parts, own, rules.step());
         if (rules.needsCentre()) return byOperator(arrival, arrival.received()); // a server has only what arrives
-        if (!rules.correctsCompression()) return byOperator(arrival, rules.relative() ? own : parts);
+        if (!rules.plan().compressesBetweenClients()) return byOperator(arrival, rules.relative() ? own : parts);
         return stepped(own, byOperator(arrival, own));
     }
 
@@ -178,7 +178,7 @@ public final class Mixer {
         Arrival arrival = arrived.orElseThrow();
         NDList merged = new NDList();
         for (int part = 0; part < parts.size(); part++) {
-            if (rules.kind(part) == MessageKind.COUNTER) {
+            if (rules.spec().kind(part) == MessageKind.COUNTER) {
                 merged.add(arrival.links().average(arrival.received().get(part)));
                 continue;
             }

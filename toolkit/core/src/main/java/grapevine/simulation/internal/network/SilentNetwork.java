@@ -31,7 +31,7 @@ public class SilentNetwork implements Network {
             return Mixer.alone(parts, how);
         NDList merged = new NDList(parts);
         for (int part = 0; part < parts.size(); part++)
-            if (rules.kind(part) != MessageKind.COUNTER)
+            if (rules.spec().kind(part) != MessageKind.COUNTER)
                 merged.set(part, Mixer.alone(new NDList(parts.get(part)), how).singletonOrThrow());
         return merged;
     }

@@ -177,7 +177,8 @@ public final class UsageRecorder {
                                 rules.comparesSameAge() && !rules.keepsPositiveParts(),
                                 rules.relative(),
                                 compressed,
-                                !plan.served() && (rules.linear() || rules.correctsCompression()),
+                                !plan.served()
+                                        && (rules.linear() || rules.plan().compressesBetweenClients()),
                                 rules.route() == Route.COUNTED_SHARES
                                         || (rules.route() == Route.MODELS
                                                 && Route.onlyShares(
