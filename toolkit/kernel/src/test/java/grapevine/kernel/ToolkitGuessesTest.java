@@ -115,7 +115,7 @@ class ToolkitGuessesTest {
             tune("rate", Experiment::gossipSgd, 0.5, null, -1)           | these values need one type; write 0.5, null, -1.0
             vary("rate", (e, r) -> e.klAdam(r), List.of(0.1, 1))         | these values need one type; write 0.1, 1.0
             vary("clients", Experiment::ring, 4, 8, 16)                  | Experiment::ring makes a new Experiment instead of changing one; write Experiment::clients
-            vary("size", Experiment::star, 2, 3)                    | Experiment::star makes a new Experiment instead of changing one; write a lambda that changes its first argument
+            vary("size", Experiment::on, 2, 3)                           | Experiment::on makes a new Experiment instead of changing one; write a lambda that changes its first argument
             """)
     void whatJavaCannotInferGetsOneLine(String call, String line) {
         List<String> error =
