@@ -48,7 +48,9 @@ class Case:
 
 
 # What may change a result, and thereby its warnings. The changelog tells users of each.
-CORRECTIONS: dict[str, Callable[[Case], bool]] = {}
+CORRECTIONS: dict[str, Callable[[Case], bool]] = {
+    "exchanges are computed when they begin": lambda case: case.has("shipped", "pairs", "timed"),
+}
 # Patterns, and what replaces them in both warnings before these are compared.
 REWORDED: dict[str, str] = {}
 

@@ -5,20 +5,14 @@ import static grapevine.core.Records.require;
 
 import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
-import grapevine.core.Layout;
 import grapevine.core.LocalOptimizer;
-import grapevine.core.MessageKind;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.TrainingOption;
 import grapevine.core.internal.Condition;
 import grapevine.core.internal.Guarantee;
 import grapevine.core.internal.RepeatedSteps;
-import grapevine.core.internal.messages.FixedMessages;
-import grapevine.core.internal.messages.MessageShape;
-import grapevine.core.internal.messages.StatesMessages;
 import grapevine.graph.MixingMatrix;
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -68,8 +62,7 @@ import java.util.Set;
             Condition.LOST_UPLOADS,
             Condition.PARTIAL_PARTICIPATION
         })
-public record AdomPlus(double smoothness, double convexity, double spectralGap)
-        implements Algorithm<AdomPlus.State>, FixedMessages {
+public record AdomPlus(double smoothness, double convexity, double spectralGap) implements Algorithm<AdomPlus.State> {
 
     /**
      * The variables of the equations, each of shape (n, d).
@@ -115,11 +108,6 @@ public record AdomPlus(double smoothness, double convexity, double spectralGap)
     @Override
     public boolean accepts(TrainingOption option) {
         return !(option instanceof LocalOptimizer);
-    }
-
-    @StatesMessages
-    List<MessageShape> messageShapes(Layout layout, int clients) {
-        return List.of(MessageShape.of(MessageKind.MODEL, 2L * layout.size()));
     }
 
     @Override

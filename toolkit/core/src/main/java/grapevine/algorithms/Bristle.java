@@ -12,7 +12,6 @@ import grapevine.algorithms.internal.NormFilter;
 import grapevine.algorithms.internal.NormFilter.Model;
 import grapevine.base.internal.stored.Added;
 import grapevine.core.Algorithm;
-import grapevine.core.Layout;
 import grapevine.core.Layout.Slice;
 import grapevine.core.Local;
 import grapevine.core.MessageKind;
@@ -22,9 +21,6 @@ import grapevine.core.Round;
 import grapevine.core.internal.Condition;
 import grapevine.core.internal.Guarantee;
 import grapevine.core.internal.LooksAhead;
-import grapevine.core.internal.messages.FixedMessages;
-import grapevine.core.internal.messages.MessageShape;
-import grapevine.core.internal.messages.StatesMessages;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -76,7 +72,7 @@ import java.util.stream.IntStream;
         unless = {Condition.NO_LAYERS})
 public record Bristle(
         double learningRate, int batches, @Added DistancePrioritiser prioritiser, @Added("false") boolean consolidated)
-        implements Algorithm<Bristle.State>, FixedMessages, LooksAhead {
+        implements Algorithm<Bristle.State>, LooksAhead {
 
     /** @param models X, shape (n, d) */
     public record State(NDArray models) implements Algorithm.State {}
@@ -125,12 +121,6 @@ public record Bristle(
     @Override
     public boolean draws() {
         return prioritiser != null;
-    }
-
-    @StatesMessages
-    List<MessageShape> messageShapes(Layout layout, int clients) {
-        long body = layout.slices().size() > 1 ? lastLayer(layout.slices()).offset() : 0;
-        return List.of(MessageShape.of(MessageKind.MODEL, layout.size() - body));
     }
 
     @Override

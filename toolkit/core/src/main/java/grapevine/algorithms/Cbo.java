@@ -8,17 +8,11 @@ import ai.djl.ndarray.NDList;
 import grapevine.base.internal.stored.Added;
 import grapevine.core.Algorithm;
 import grapevine.core.Consensus;
-import grapevine.core.Layout;
-import grapevine.core.MessageKind;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.Condition;
 import grapevine.core.internal.Guarantee;
 import grapevine.core.internal.NoAbsentLosses;
-import grapevine.core.internal.messages.FixedMessages;
-import grapevine.core.internal.messages.MessageShape;
-import grapevine.core.internal.messages.StatesMessages;
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -54,7 +48,7 @@ import java.util.Set;
         to = "search between the clients' models",
         unless = {Condition.EQUAL_STARTS})
 public record Cbo(double drift, double noise, double alpha, boolean hopping, @Added("false") boolean isotropic)
-        implements Algorithm<Cbo.State>, FixedMessages, NoAbsentLosses {
+        implements Algorithm<Cbo.State>, NoAbsentLosses {
 
     /** @param models X, shape (n, d) */
     public record State(NDArray models) implements Algorithm.State {}
@@ -101,11 +95,6 @@ public record Cbo(double drift, double noise, double alpha, boolean hopping, @Ad
     @Override
     public boolean separable() {
         return true;
-    }
-
-    @StatesMessages
-    List<MessageShape> messageShapes(Layout layout, int clients) {
-        return List.of(MessageShape.of(MessageKind.MODEL, layout.size()).and(MessageKind.MODEL, 1));
     }
 
     @Override

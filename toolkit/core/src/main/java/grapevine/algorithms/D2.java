@@ -10,7 +10,6 @@ import grapevine.core.Round;
 import grapevine.core.internal.Condition;
 import grapevine.core.internal.Guarantee;
 import grapevine.core.internal.RepeatedSteps;
-import grapevine.core.internal.messages.FixedMessages;
 import grapevine.graph.MixingMatrix;
 import java.util.EnumSet;
 import java.util.Locale;
@@ -57,7 +56,7 @@ import java.util.Set;
             Condition.PARTIAL_PARTICIPATION,
             Condition.LOCAL_STEPS_ON_CHANGING_LINKS
         })
-public record D2(double learningRate, @Added("true") boolean lazy) implements Algorithm<D2.State>, FixedMessages {
+public record D2(double learningRate, @Added("true") boolean lazy) implements Algorithm<D2.State> {
 
     /**
      * @param models X, shape (n, d)

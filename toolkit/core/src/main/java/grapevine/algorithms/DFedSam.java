@@ -4,15 +4,8 @@ import static grapevine.core.MessageReference.LAST_EXCHANGE;
 
 import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
-import grapevine.core.Layout;
-import grapevine.core.MessageKind;
 import grapevine.core.Round;
 import grapevine.core.internal.PlainGossip;
-import grapevine.core.internal.messages.FixedMessages;
-import grapevine.core.internal.messages.MessageShape;
-import grapevine.core.internal.messages.StatesMessages;
-import java.util.Collections;
-import java.util.List;
 
 /**
  * DFedSAM and DFedSAM-MGS: each client takes its gradient at a nearby point with a higher loss, which steers it to flat
@@ -38,7 +31,7 @@ import java.util.List;
  * @param gossipSteps Q in (2), >= 1
  */
 public record DFedSam(double learningRate, double rho, int gossipSteps)
-        implements Algorithm<DFedSam.State>, PlainGossip, FixedMessages {
+        implements Algorithm<DFedSam.State>, PlainGossip {
     private static final double TINY = 1e-12; // avoids division by zero
 
     /** @param models X, shape (n, d) */
@@ -70,11 +63,6 @@ public record DFedSam(double learningRate, double rho, int gossipSteps)
     @Override
     public boolean separable() {
         return true;
-    }
-
-    @StatesMessages
-    List<MessageShape> messageShapes(Layout layout, int clients) {
-        return Collections.nCopies(gossipSteps, MessageShape.of(MessageKind.MODEL, layout.size()));
     }
 
     @Override

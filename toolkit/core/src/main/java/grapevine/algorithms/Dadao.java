@@ -13,7 +13,6 @@ import grapevine.core.Round;
 import grapevine.core.TrainingOption;
 import grapevine.core.internal.Condition;
 import grapevine.core.internal.Guarantee;
-import grapevine.core.internal.messages.FixedMessages;
 import grapevine.graph.Topology;
 import java.util.EnumSet;
 import java.util.Set;
@@ -64,7 +63,7 @@ import org.ejml.dense.row.CommonOps_DDRM;
             Condition.DURATIONS
         })
 public record Dadao(double smoothness, double convexity, double connectivity, double resistance)
-        implements Algorithm<Dadao.State>, FixedMessages {
+        implements Algorithm<Dadao.State> {
 
     /**
      * @param models x, shape (n, d)

@@ -13,7 +13,6 @@ import grapevine.core.MessageKind;
 import grapevine.core.Messages.Message;
 import grapevine.core.Promise;
 import grapevine.core.Round;
-import grapevine.core.internal.messages.FixedMessages;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -51,7 +50,7 @@ import java.util.Set;
  * @param learningRate eta in (1), > 0
  * @param batches number of mini-batches used in (2), >= 1
  */
-public record Dimat(double learningRate, int batches) implements Algorithm<Dimat.State>, FixedMessages {
+public record Dimat(double learningRate, int batches) implements Algorithm<Dimat.State> {
 
     /** @param models X, shape (n, d) */
     public record State(NDArray models) implements Algorithm.State {}

@@ -6,15 +6,10 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.types.Shape;
 import grapevine.base.internal.stored.Added;
 import grapevine.core.Algorithm;
-import grapevine.core.Layout;
 import grapevine.core.LocalOptimizer;
 import grapevine.core.MessageKind;
 import grapevine.core.Round;
 import grapevine.core.TrainingOption;
-import grapevine.core.internal.messages.FixedMessages;
-import grapevine.core.internal.messages.MessageShape;
-import grapevine.core.internal.messages.StatesMessages;
-import java.util.List;
 
 /**
  * Euclidean Adam: each client takes an Adam step on its own data, then averages its model with its neighbours, but not
@@ -44,7 +39,7 @@ import java.util.List;
  */
 public record EuclideanAdam(
         double learningRate, double b1, double b2, double eps, @Added("false") boolean secondMomentConsensus)
-        implements Algorithm<EuclideanAdam.State>, FixedMessages {
+        implements Algorithm<EuclideanAdam.State> {
 
     /**
      * @param models X, shape (n, d)
@@ -90,14 +85,6 @@ public record EuclideanAdam(
     @Override
     public boolean accepts(TrainingOption option) {
         return !(option instanceof LocalOptimizer);
-    }
-
-    @StatesMessages
-    List<MessageShape> messageShapes(Layout layout, int clients) {
-        MessageShape model = MessageShape.of(MessageKind.MODEL, layout.size());
-        return secondMomentConsensus
-                ? List.of(model, MessageShape.of(MessageKind.POSITIVE, layout.size()))
-                : List.of(model);
     }
 
     @Override

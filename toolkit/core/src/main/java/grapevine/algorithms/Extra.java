@@ -9,7 +9,6 @@ import grapevine.core.Round;
 import grapevine.core.internal.Condition;
 import grapevine.core.internal.Guarantee;
 import grapevine.core.internal.RepeatedSteps;
-import grapevine.core.internal.messages.FixedMessages;
 import grapevine.graph.MixingMatrix;
 import java.util.EnumSet;
 import java.util.Set;
@@ -59,7 +58,7 @@ import java.util.Set;
             Condition.PARTIAL_PARTICIPATION,
             Condition.LOCAL_STEPS_ON_CHANGING_LINKS
         })
-public record Extra(double learningRate) implements Algorithm<Extra.State>, FixedMessages {
+public record Extra(double learningRate) implements Algorithm<Extra.State> {
 
     /**
      * @param models X, shape (n, d)

@@ -6,7 +6,7 @@ import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.Round;
-import grapevine.core.internal.messages.FixedMessages;
+import grapevine.core.internal.messages.EqualJobs;
 
 /**
  * FedAvg: participants take local SGD steps, and the server moves to their mean; with an outer optimizer it is FedAvgM
@@ -34,7 +34,7 @@ import grapevine.core.internal.messages.FixedMessages;
  * @param learningRate eta in (1), > 0
  * @param outer the server's optimizer in (2), such as {@link OuterSgd} or {@link OuterAdam}
  */
-public record FedAvg(double learningRate, OuterOptimizer outer) implements Served<FedAvg.State>, FixedMessages {
+public record FedAvg(double learningRate, OuterOptimizer outer) implements Served<FedAvg.State>, EqualJobs {
 
     /**
      * What the clients and the server keep.

@@ -6,7 +6,7 @@ import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.Round;
-import grapevine.core.internal.messages.FixedMessages;
+import grapevine.core.internal.messages.EqualJobs;
 
 /**
  * FedProx: local steps are pulled back towards the model at the start of the round, which keeps clients with different
@@ -28,7 +28,7 @@ import grapevine.core.internal.messages.FixedMessages;
  * @param learningRate eta in (1), > 0
  * @param mu mu in (1), the strength of the pull, >= 0
  */
-public record FedProx(double learningRate, double mu) implements Algorithm<FedProx.State>, FixedMessages {
+public record FedProx(double learningRate, double mu) implements Algorithm<FedProx.State>, EqualJobs {
 
     /** @param models X, shape (n, d) */
     public record State(NDArray models) implements Algorithm.State {}

@@ -10,7 +10,6 @@ import grapevine.core.Local;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.NoAbsentLosses;
-import grapevine.core.internal.messages.FixedMessages;
 import java.util.Set;
 
 /**
@@ -36,7 +35,7 @@ import java.util.Set;
  * @param adam whether (2) is a step of Adam, whose moments start at zero in each round, as in the experiments of FZooS
  */
 public record FedZo(double learningRate, double distance, int directions, @Added("false") boolean adam)
-        implements Algorithm<FedZo.State>, FixedMessages, NoAbsentLosses {
+        implements Algorithm<FedZo.State>, NoAbsentLosses {
 
     /** @param models X, shape (n, d) */
     public record State(NDArray models) implements Algorithm.State {}

@@ -14,7 +14,6 @@ import grapevine.core.Messages.Message;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.ClientJobs;
-import grapevine.core.internal.messages.FixedMessages;
 import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +44,7 @@ import java.util.Set;
  *
  * @param learningRate eta of the local steps, > 0
  */
-public record FoolsGold(double learningRate) implements Algorithm<FoolsGold.State>, FixedMessages {
+public record FoolsGold(double learningRate) implements Algorithm<FoolsGold.State> {
 
     /**
      * All that the clients keep.

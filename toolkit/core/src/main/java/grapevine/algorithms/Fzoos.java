@@ -11,17 +11,11 @@ import grapevine.algorithms.internal.RestartedAdam;
 import grapevine.base.internal.stored.Added;
 import grapevine.consensus.WeightedMean;
 import grapevine.core.Algorithm;
-import grapevine.core.Layout;
 import grapevine.core.Local;
-import grapevine.core.MessageKind;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.NoAbsentLosses;
-import grapevine.core.internal.messages.FixedMessages;
-import grapevine.core.internal.messages.MessageShape;
-import grapevine.core.internal.messages.StatesMessages;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
 
@@ -70,7 +64,7 @@ public record Fzoos(
         boolean corrected,
         @Added ActiveQueries queries,
         @Added("false") boolean adam)
-        implements Algorithm<Fzoos.State>, FixedMessages, NoAbsentLosses {
+        implements Algorithm<Fzoos.State>, NoAbsentLosses {
     private static final double NEARBY = 0.3; // standard deviation of a nearby point
     private static final int FIRST_QUERIES = 10; // random ones, before active queries
 
@@ -130,14 +124,6 @@ public record Fzoos(
     @Override
     public boolean draws() {
         return true;
-    }
-
-    @StatesMessages
-    List<MessageShape> messageShapes(Layout layout, int clients) {
-        MessageShape point = MessageShape.of(MessageKind.MODEL, layout.size());
-        return queries == null
-                ? List.of(point.and(MessageKind.MODEL, Surrogate.FEATURES))
-                : List.of(point, MessageShape.of(MessageKind.MODEL, Surrogate.FEATURES));
     }
 
     @Override

@@ -9,7 +9,6 @@ import grapevine.core.Algorithm;
 import grapevine.core.ClassWeighting;
 import grapevine.core.Consensus;
 import grapevine.core.GradientTransform;
-import grapevine.core.Layout;
 import grapevine.core.LocalOptimizer;
 import grapevine.core.LossFunction;
 import grapevine.core.MessageKind;
@@ -20,9 +19,6 @@ import grapevine.core.TrainingOption;
 import grapevine.core.internal.Activity;
 import grapevine.core.internal.Condition;
 import grapevine.core.internal.Guarantee;
-import grapevine.core.internal.messages.FixedMessages;
-import grapevine.core.internal.messages.MessageShape;
-import grapevine.core.internal.messages.StatesMessages;
 import grapevine.graph.MixingMatrix;
 import java.util.Arrays;
 import java.util.List;
@@ -98,7 +94,7 @@ import java.util.function.IntToDoubleFunction;
         })
 public record GossipLangevin(
         double learningRate, double decay, double beta, List<Integer> steps, double priorVariance, double temperature)
-        implements Algorithm<GossipLangevin.State>, Sampler, FixedMessages {
+        implements Algorithm<GossipLangevin.State>, Sampler {
 
     /**
      * @param models w, shape (n, d)
@@ -187,11 +183,6 @@ public record GossipLangevin(
                 || option instanceof GradientTransform
                 || option instanceof LossFunction
                 || option instanceof ClassWeighting);
-    }
-
-    @StatesMessages
-    List<MessageShape> messageShapes(Layout layout, int clients) {
-        return List.of(MessageShape.of(MessageKind.MODEL, layout.size()).and(MessageKind.COUNTER, 1));
     }
 
     @Override

@@ -7,7 +7,7 @@ import grapevine.core.Algorithm;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.PlainGossip;
-import grapevine.core.internal.messages.FixedMessages;
+import grapevine.core.internal.messages.EqualJobs;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -42,7 +42,7 @@ import java.util.Set;
  * @param order which of (1), (2) and (3)
  */
 public record GossipSgd(double learningRate, Order order)
-        implements Algorithm<GossipSgd.State>, PlainGossip, FixedMessages {
+        implements Algorithm<GossipSgd.State>, PlainGossip, EqualJobs {
 
     /** Whether clients first step or first average. */
     public enum Order {

@@ -4,16 +4,11 @@ import static grapevine.core.MessageReference.LAST_EXCHANGE;
 
 import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
-import grapevine.core.Layout;
 import grapevine.core.MessageKind;
 import grapevine.core.Round;
 import grapevine.core.internal.Condition;
 import grapevine.core.internal.Guarantee;
-import grapevine.core.internal.messages.FixedMessages;
-import grapevine.core.internal.messages.MessageShape;
-import grapevine.core.internal.messages.StatesMessages;
 import grapevine.graph.MixingMatrix;
-import java.util.List;
 
 /**
  * Gradient tracking: clients average gradients as well as models, so each client steps along an estimate of the mean
@@ -54,7 +49,7 @@ import java.util.List;
             Condition.LOST_UPLOADS,
             Condition.PARTIAL_PARTICIPATION
         })
-public record GradientTracking(double learningRate) implements Algorithm<GradientTracking.State>, FixedMessages {
+public record GradientTracking(double learningRate) implements Algorithm<GradientTracking.State> {
 
     /**
      * @param models X, shape (n, d)
@@ -83,12 +78,6 @@ public record GradientTracking(double learningRate) implements Algorithm<Gradien
     @Override
     public boolean separable() {
         return true;
-    }
-
-    @StatesMessages
-    List<MessageShape> messageShapes(Layout layout, int clients) {
-        return List.of(
-                MessageShape.of(MessageKind.SHARES, layout.size()), MessageShape.of(MessageKind.MODEL, layout.size()));
     }
 
     @Override

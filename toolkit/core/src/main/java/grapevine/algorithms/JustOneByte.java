@@ -9,9 +9,7 @@ import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import grapevine.algorithms.internal.SharedDirections;
 import grapevine.core.Algorithm;
-import grapevine.core.Layout;
 import grapevine.core.Local;
-import grapevine.core.MessageKind;
 import grapevine.core.Messages.Message;
 import grapevine.core.Promise;
 import grapevine.core.Round;
@@ -19,16 +17,12 @@ import grapevine.core.internal.Condition;
 import grapevine.core.internal.Guarantee;
 import grapevine.core.internal.NoAbsentLosses;
 import grapevine.core.internal.RowBuffers;
-import grapevine.core.internal.messages.FixedMessages;
-import grapevine.core.internal.messages.MessageShape;
-import grapevine.core.internal.messages.StatesMessages;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
@@ -80,7 +74,7 @@ import java.util.random.RandomGenerator;
             Condition.DIFFERENT_STARTS
         })
 public record JustOneByte(double learningRate, double distance, int directions, long seed)
-        implements Algorithm<JustOneByte.State>, FixedMessages, NoAbsentLosses {
+        implements Algorithm<JustOneByte.State>, NoAbsentLosses {
     private static final int MIDDLE = 64; // the byte of a slope of 1
 
     /** @param models X, shape (n, d) */
@@ -112,12 +106,6 @@ public record JustOneByte(double learningRate, double distance, int directions, 
     @Override
     public boolean draws() {
         return true;
-    }
-
-    @StatesMessages
-    List<MessageShape> messageShapes(Layout layout, int clients) {
-        return List.of(new MessageShape(
-                List.of(new MessageShape.Part(MessageKind.MODEL, directions, Optional.of(DataType.INT8))), false));
     }
 
     @Override

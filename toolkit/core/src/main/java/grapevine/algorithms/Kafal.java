@@ -8,7 +8,6 @@ import grapevine.core.Algorithm;
 import grapevine.core.Layout.Slice;
 import grapevine.core.Local;
 import grapevine.core.Round;
-import grapevine.core.internal.messages.FixedMessages;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -43,7 +42,7 @@ import java.util.stream.IntStream;
  * @param choice which examples are labelled
  */
 public record Kafal(double learningRate, int labels, int times, int rounds, Choice choice)
-        implements Algorithm<Kafal.State>, FixedMessages {
+        implements Algorithm<Kafal.State> {
     private static final double SMOOTHING = 0.01; // added to each count, since log 0 is infinite
 
     /** Which examples are labelled. */

@@ -8,18 +8,13 @@ import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.types.Shape;
 import grapevine.consensus.Geometry;
 import grapevine.core.Algorithm;
-import grapevine.core.Layout;
 import grapevine.core.LocalOptimizer;
 import grapevine.core.MessageKind;
 import grapevine.core.Posterior;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.TrainingOption;
-import grapevine.core.internal.messages.FixedMessages;
-import grapevine.core.internal.messages.MessageShape;
-import grapevine.core.internal.messages.StatesMessages;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -85,7 +80,7 @@ public record KlAdam(
         boolean momentumConsensus,
         GossipSgd.Order order,
         boolean varianceConsensus)
-        implements Algorithm<KlAdam.State>, FixedMessages {
+        implements Algorithm<KlAdam.State> {
     private static final double MAX_STEP = 10; // in (2), in units of eta
 
     /**
@@ -162,13 +157,6 @@ public record KlAdam(
     @Override
     public boolean accepts(TrainingOption option) {
         return !(option instanceof LocalOptimizer);
-    }
-
-    @StatesMessages
-    List<MessageShape> messageShapes(Layout layout, int clients) {
-        MessageShape model = MessageShape.of(MessageKind.MODEL, layout.size());
-        MessageShape first = varianceConsensus ? model.and(MessageKind.POSITIVE, layout.size()) : model;
-        return momentumConsensus ? List.of(first, model) : List.of(first);
     }
 
     @Override

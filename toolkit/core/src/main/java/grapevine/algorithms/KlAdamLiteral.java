@@ -7,17 +7,11 @@ import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.types.Shape;
 import grapevine.consensus.WeightedMean;
 import grapevine.core.Algorithm;
-import grapevine.core.Layout;
 import grapevine.core.LocalOptimizer;
-import grapevine.core.MessageKind;
 import grapevine.core.Posterior;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.TrainingOption;
-import grapevine.core.internal.messages.FixedMessages;
-import grapevine.core.internal.messages.MessageShape;
-import grapevine.core.internal.messages.StatesMessages;
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -60,7 +54,7 @@ public record KlAdamLiteral(
         double priorVariance,
         double startVariance,
         double leastVariance)
-        implements Algorithm<KlAdamLiteral.State>, FixedMessages {
+        implements Algorithm<KlAdamLiteral.State> {
 
     /**
      * @param models m = mu1, shape (n, d)
@@ -122,11 +116,6 @@ public record KlAdamLiteral(
     @Override
     public boolean accepts(TrainingOption option) {
         return !(option instanceof LocalOptimizer);
-    }
-
-    @StatesMessages
-    List<MessageShape> messageShapes(Layout layout, int clients) {
-        return List.of(MessageShape.of(MessageKind.MODEL, layout.size()).and(MessageKind.MODEL, layout.size()));
     }
 
     @Override

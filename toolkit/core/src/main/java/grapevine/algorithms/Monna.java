@@ -9,7 +9,6 @@ import grapevine.core.LocalOptimizer;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.TrainingOption;
-import grapevine.core.internal.messages.FixedMessages;
 import grapevine.graph.MixingMatrix;
 import java.util.Set;
 
@@ -38,7 +37,7 @@ import java.util.Set;
  * @param beta decay rate of the momentum, in [0, 1)
  * @param attackers f, the largest number of Byzantine neighbours of any client, >= 1
  */
-public record Monna(double learningRate, double beta, int attackers) implements Algorithm<Monna.State>, FixedMessages {
+public record Monna(double learningRate, double beta, int attackers) implements Algorithm<Monna.State> {
 
     /**
      * @param models X, shape (n, d)

@@ -8,7 +8,6 @@ import grapevine.core.Algorithm;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.PlainGossip;
-import grapevine.core.internal.messages.FixedMessages;
 import grapevine.graph.MixingMatrix;
 import java.util.EnumSet;
 import java.util.Set;
@@ -69,7 +68,7 @@ import java.util.Set;
  * @param order which of (3), (4), (5)
  */
 public record NonlinearGossip(double learningRate, double p, double gamma, GossipSgd.Order order)
-        implements Algorithm<NonlinearGossip.State>, PlainGossip, FixedMessages {
+        implements Algorithm<NonlinearGossip.State>, PlainGossip {
 
     /** @param models X, shape (n, d) */
     public record State(NDArray models) implements Algorithm.State {}

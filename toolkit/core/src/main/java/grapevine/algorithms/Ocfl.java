@@ -12,7 +12,6 @@ import grapevine.core.Messages.Message;
 import grapevine.core.Promise;
 import grapevine.core.Records;
 import grapevine.core.Round;
-import grapevine.core.internal.messages.FixedMessages;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -47,8 +46,7 @@ import java.util.stream.IntStream;
  * @param earliest the first round in which clusters may form, >= 0
  * @param clustering the method in (3); null: {@link AverageLinkage}
  */
-public record Ocfl(double learningRate, int earliest, @Added Clustering clustering)
-        implements Algorithm<Ocfl.State>, FixedMessages {
+public record Ocfl(double learningRate, int earliest, @Added Clustering clustering) implements Algorithm<Ocfl.State> {
 
     /**
      * @param models X, shape (n, d)

@@ -2,17 +2,12 @@ package grapevine.algorithms;
 
 import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
-import grapevine.core.Layout;
 import grapevine.core.MessageKind;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.Condition;
 import grapevine.core.internal.Guarantee;
 import grapevine.core.internal.UploadEffects;
-import grapevine.core.internal.messages.FixedMessages;
-import grapevine.core.internal.messages.MessageShape;
-import grapevine.core.internal.messages.StatesMessages;
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -52,7 +47,7 @@ import java.util.Set;
             Condition.DIFFERENT_STARTS,
             Condition.OWN_ROW_UNCOMPRESSED
         })
-public record ParallelSgd(double learningRate) implements Algorithm<ParallelSgd.State>, FixedMessages {
+public record ParallelSgd(double learningRate) implements Algorithm<ParallelSgd.State> {
 
     /** @param models X, shape (n, d) */
     public record State(NDArray models) implements Algorithm.State {}
@@ -75,11 +70,6 @@ public record ParallelSgd(double learningRate) implements Algorithm<ParallelSgd.
     @Override
     public boolean separable() {
         return true;
-    }
-
-    @StatesMessages
-    List<MessageShape> messageShapes(Layout layout, int clients) {
-        return List.of(MessageShape.of(MessageKind.SHARES, layout.size()));
     }
 
     @Override

@@ -7,18 +7,13 @@ import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.types.Shape;
 import grapevine.consensus.WeightedMean;
 import grapevine.core.Algorithm;
-import grapevine.core.Layout;
 import grapevine.core.MessageKind;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.Condition;
 import grapevine.core.internal.Guarantee;
 import grapevine.core.internal.PlainGossip;
-import grapevine.core.internal.messages.FixedMessages;
-import grapevine.core.internal.messages.MessageShape;
-import grapevine.core.internal.messages.StatesMessages;
 import grapevine.graph.MixingMatrix;
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -51,7 +46,7 @@ import java.util.Set;
 @Guarantee(
         to = Guarantee.MEAN,
         unless = {Condition.DROPS, Condition.DUPLICATES, Condition.ROUNDING, Condition.TRIGGER, Condition.CRASHES})
-public record PushSum(double learningRate) implements Algorithm<PushSum.State>, PlainGossip, FixedMessages {
+public record PushSum(double learningRate) implements Algorithm<PushSum.State>, PlainGossip {
 
     /**
      * @param models Z, shape (n, d)
@@ -86,11 +81,6 @@ public record PushSum(double learningRate) implements Algorithm<PushSum.State>, 
     @Override
     public boolean separable() {
         return true;
-    }
-
-    @StatesMessages
-    List<MessageShape> messageShapes(Layout layout, int clients) {
-        return List.of(MessageShape.of(MessageKind.SHARES, layout.size()).and(MessageKind.COUNTER, 1));
     }
 
     @Override

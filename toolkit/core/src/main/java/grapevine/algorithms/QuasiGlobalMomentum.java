@@ -9,7 +9,6 @@ import grapevine.core.LocalOptimizer;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.TrainingOption;
-import grapevine.core.internal.messages.FixedMessages;
 import java.util.Set;
 
 /**
@@ -42,7 +41,7 @@ import java.util.Set;
  * @param mu mu in (3), the decay rate of the momentum, in [0, 1)
  */
 public record QuasiGlobalMomentum(double learningRate, double beta, double mu)
-        implements Algorithm<QuasiGlobalMomentum.State>, FixedMessages {
+        implements Algorithm<QuasiGlobalMomentum.State> {
 
     /**
      * @param models X, shape (n, d)

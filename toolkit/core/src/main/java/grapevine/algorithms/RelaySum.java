@@ -7,17 +7,12 @@ import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.types.Shape;
 import grapevine.core.Algorithm;
-import grapevine.core.Layout;
 import grapevine.core.Local;
 import grapevine.core.MessageKind;
 import grapevine.core.Promise;
 import grapevine.core.Round;
-import grapevine.core.internal.messages.FixedMessages;
-import grapevine.core.internal.messages.MessageShape;
-import grapevine.core.internal.messages.StatesMessages;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -45,7 +40,7 @@ import java.util.Set;
  *
  * @param learningRate eta in (1), > 0
  */
-public record RelaySum(double learningRate) implements Algorithm<RelaySum.State>, FixedMessages {
+public record RelaySum(double learningRate) implements Algorithm<RelaySum.State> {
 
     /**
      * The models, and the last messages: one for each direction of each link, all in one row.
@@ -83,13 +78,6 @@ public record RelaySum(double learningRate) implements Algorithm<RelaySum.State>
     @Override
     public boolean stepsItself() {
         return true;
-    }
-
-    @StatesMessages
-    List<MessageShape> messageShapes(Layout layout, int clients) {
-        return List.of(MessageShape.of(MessageKind.MODEL, layout.size())
-                .and(MessageKind.COUNTER, 1)
-                .byRelay());
     }
 
     @Override

@@ -4,16 +4,10 @@ import ai.djl.ndarray.NDArray;
 import grapevine.algorithms.internal.ExpertLayout;
 import grapevine.base.internal.stored.Added;
 import grapevine.core.Algorithm;
-import grapevine.core.Layout;
 import grapevine.core.Local;
-import grapevine.core.MessageKind;
 import grapevine.core.ParameterSubsets;
 import grapevine.core.Promise;
 import grapevine.core.Round;
-import grapevine.core.internal.messages.FixedMessages;
-import grapevine.core.internal.messages.MessageShape;
-import grapevine.core.internal.messages.StatesMessages;
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -50,7 +44,7 @@ public record Spes(
         double learningRate,
         int experts,
         @Added("{\"alpha\":0,\"rounds\":2,\"donors\":4,\"every\":1}") ExpertMerging warmUp)
-        implements Algorithm<Spes.State>, FixedMessages {
+        implements Algorithm<Spes.State> {
 
     /** @param models X, shape (n, d) */
     public record State(NDArray models) implements Algorithm.State {}
@@ -85,13 +79,6 @@ public record Spes(
     @Override
     public Set<Promise> promises() {
         return warmUp.alpha() == 0 ? Set.of(Promise.CONSENSUS_STAYS) : Set.of();
-    }
-
-    @StatesMessages
-    List<MessageShape> messageShapes(Layout layout, int clients) {
-        return List.of(MessageShape.of(
-                MessageKind.MODEL,
-                ExpertLayout.of("Spes", layout, experts, clients).width()));
     }
 
     @Override

@@ -12,7 +12,6 @@ import grapevine.algorithms.internal.NormFilter.Model;
 import grapevine.algorithms.internal.SimilarityWeights;
 import grapevine.base.internal.stored.Added;
 import grapevine.core.Algorithm;
-import grapevine.core.Layout;
 import grapevine.core.Local;
 import grapevine.core.MessageKind;
 import grapevine.core.Messages.Message;
@@ -20,9 +19,6 @@ import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.ClientJobs;
 import grapevine.core.internal.FloatCopy;
-import grapevine.core.internal.messages.FixedMessages;
-import grapevine.core.internal.messages.MessageShape;
-import grapevine.core.internal.messages.StatesMessages;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -58,8 +54,7 @@ import java.util.random.RandomGenerator;
  * @param decay how much less likely distant histories are to be passed on, >= 0; 0 treats all alike
  * @param gossip whether histories are passed on; false compares the neighbours alone
  */
-public record SybilWall(double learningRate, double decay, boolean gossip)
-        implements Algorithm<SybilWall.State>, FixedMessages {
+public record SybilWall(double learningRate, double decay, boolean gossip) implements Algorithm<SybilWall.State> {
 
     /**
      * @param models X, shape (n, d)
@@ -101,12 +96,6 @@ public record SybilWall(double learningRate, double decay, boolean gossip)
     @Override
     public boolean draws() {
         return true;
-    }
-
-    @StatesMessages
-    List<MessageShape> messageShapes(Layout layout, int clients) {
-        MessageShape model = MessageShape.of(MessageKind.MODEL, layout.size());
-        return gossip ? List.of(model, KnownHistories.shape(layout.size())) : List.of(model);
     }
 
     @Override

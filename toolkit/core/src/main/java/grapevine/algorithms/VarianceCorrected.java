@@ -8,15 +8,11 @@ import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.index.NDIndex;
 import grapevine.consensus.WeightedMean;
 import grapevine.core.Algorithm;
-import grapevine.core.Layout;
 import grapevine.core.Layout.Kind;
 import grapevine.core.Layout.Slice;
 import grapevine.core.MessageKind;
 import grapevine.core.Promise;
 import grapevine.core.Round;
-import grapevine.core.internal.messages.FixedMessages;
-import grapevine.core.internal.messages.MessageShape;
-import grapevine.core.internal.messages.StatesMessages;
 import java.util.List;
 import java.util.Set;
 
@@ -41,7 +37,7 @@ import java.util.Set;
  *
  * @param learningRate eta in (1), > 0
  */
-public record VarianceCorrected(double learningRate) implements Algorithm<VarianceCorrected.State>, FixedMessages {
+public record VarianceCorrected(double learningRate) implements Algorithm<VarianceCorrected.State> {
     private static final double LEAST = 1e-4; // e
 
     /** @param models X, shape (n, d) */
@@ -65,12 +61,6 @@ public record VarianceCorrected(double learningRate) implements Algorithm<Varian
     @Override
     public boolean separable() {
         return true;
-    }
-
-    @StatesMessages
-    List<MessageShape> messageShapes(Layout layout, int clients) {
-        return List.of(MessageShape.of(MessageKind.MODEL, layout.size())
-                .and(MessageKind.POSITIVE, layout.slices().size()));
     }
 
     @Override

@@ -11,7 +11,6 @@ import grapevine.channel.TopK;
 import grapevine.core.Algorithm;
 import grapevine.core.Layout;
 import grapevine.core.Round;
-import grapevine.core.internal.messages.FixedMessages;
 import grapevine.fixtures.SmallTasks;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.RoundContext;
@@ -19,6 +18,7 @@ import grapevine.graph.Topology;
 import grapevine.simulation.Plan;
 import grapevine.simulation.Simulation;
 import grapevine.teaching.Bowls;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,8 +49,8 @@ class DeclaredMessagesTest {
         }
     }
 
-    /** Hides the shapes of an algorithm's messages, so that an exchange takes the time of what it really sends. */
-    record Observed<S extends Record & Algorithm.State>(Algorithm<S> inner) implements Algorithm<S> {
+    /** Hides that an algorithm is shipped. */
+    record Typed<S extends Record & Algorithm.State>(Algorithm<S> inner) implements Algorithm<S> {
         @Override
         public S init(NDArray X0) {
             return inner.init(X0);
@@ -72,26 +72,24 @@ class DeclaredMessagesTest {
         }
     }
 
-    static Stream<Algorithm<?>> fixed() {
-        return AlgorithmLawsTest.inPairs()
-                .filter(FixedMessages.class::isInstance)
-                .map(SmallTasks::small);
+    static Stream<Algorithm<?>> inPairs() {
+        return AlgorithmLawsTest.inPairs().map(SmallTasks::small);
     }
 
     @ParameterizedTest
-    @MethodSource("fixed")
-    void theStatedShapesTakeTheTimeOfTheRealMessages(Algorithm<?> algorithm) {
-        Channel slow = new Channel().bandwidth(10);
+    @MethodSource("inPairs")
+    void anExchangeHasTheSameNumberAndTimeIfTheAlgorithmIsTypedIntoACell(Algorithm<?> algorithm) {
+        Channel slow = new Channel().bandwidth(10).drop(0.3);
         for (Channel channel : List.of(slow, slow.compress(new TopK(0.5))))
-            assertEquals(time(new Observed<>(algorithm), channel), time(algorithm, channel), 1e-9);
+            assertEquals(outcome(new Typed<>(algorithm), channel), outcome(algorithm, channel));
     }
 
-    private static double time(Algorithm<?> algorithm, Channel channel) {
-        Timing timing = new Timing().clocks(Clocks.clients(1)).link(new ExponentialTime(0.1));
+    private static String outcome(Algorithm<?> algorithm, Channel channel) {
+        Timing timing = new Timing().clocks(Clocks.clients(1)).link(new ExponentialTime(2));
         try (Simulation<?> run =
-                Simulation.of(plan(algorithm, MixingMatrix.metropolis(Topology.complete(2)), channel, timing))) {
-            run.run(6, t -> {});
-            return run.latest().time();
+                Simulation.of(plan(algorithm, MixingMatrix.metropolis(Topology.ring(6)), channel, timing))) {
+            run.run(12, t -> {});
+            return run.latest().time() + " " + Arrays.deepToString(run.models());
         }
     }
 }

@@ -22,7 +22,6 @@ import grapevine.core.RandomStreams;
 import grapevine.core.Records;
 import grapevine.core.Round;
 import grapevine.core.Task;
-import grapevine.core.internal.messages.FixedMessages;
 import grapevine.fixtures.SmallTasks;
 import grapevine.fixtures.TestSize;
 import grapevine.graph.MixingMatrix;
@@ -187,8 +186,8 @@ class MeetingFaultsLawsTest {
                 loop.run(N, t -> {});
                 interrupt[0] = false;
                 assertTrue(Thread.interrupted());
-                // Without FixedMessages, exchanges in progress are already computed, and may still finish.
-                assertEquals(stopped, loop.round(), algorithm instanceof FixedMessages ? 0 : N / 2.0);
+                // Exchanges in progress are already computed, and may still finish.
+                assertEquals(stopped, loop.round(), N / 2.0);
             }
             loop.run(40 - loop.round(), t -> {});
             assertArrayEquals(whole, loop.models());
@@ -394,19 +393,16 @@ class MeetingFaultsLawsTest {
         return Math.rint(time * 1e9) / 1e9;
     }
 
-    /** All gradients are computed in steps that happen: what is said is found out without any. */
+    /** Besides those that have ended, at most N / 2 exchanges have begun. */
     @Test
-    void whatIsSaidIsKnownWithoutGradients() {
+    void theStepOfAnExchangeIsComputedOnce() {
         int[] computed = {0};
         Task task = new SmallTasks.Field(SmallTasks.random(N, 10), X -> {
             computed[0]++;
             return X.mul(0.5);
         });
         SmallTasks.models(plan(new GradientTracking(0.05), RING, task, narrow(null, 100), BUSY), 30);
-        int narrow = computed[0];
-        computed[0] = 0;
-        SmallTasks.models(plan(new GradientTracking(0.05), RING, task, SmallTasks.Network.PERFECT, BUSY), 30);
-        assertEquals(computed[0], narrow);
+        assertTrue(computed[0] >= 30 && computed[0] <= 30 + N / 2, computed[0] + " steps");
     }
 
     @Test

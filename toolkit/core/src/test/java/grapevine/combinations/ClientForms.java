@@ -17,14 +17,10 @@ import grapevine.core.Client;
 import grapevine.core.ClientAlgorithm;
 import grapevine.core.Compression;
 import grapevine.core.Federation;
-import grapevine.core.Layout;
 import grapevine.core.Learner;
 import grapevine.core.MessageKind;
 import grapevine.core.Records;
 import grapevine.core.Server;
-import grapevine.core.internal.messages.FixedMessages;
-import grapevine.core.internal.messages.MessageShape;
-import grapevine.core.internal.messages.StatesMessages;
 import grapevine.training.LocalLayers;
 import java.util.Arrays;
 import java.util.List;
@@ -39,8 +35,7 @@ final class ClientForms {
 
     private ClientForms() {}
 
-    /** Like the shipped one, it declares its messages, so that timed pairwise exchanges get the same random faults. */
-    record Gossip(boolean keepsStateIfDropped) implements ClientAlgorithm, FixedMessages {
+    record Gossip(boolean keepsStateIfDropped) implements ClientAlgorithm {
         @Override
         public void round(Federation all) {
             all.clients(me -> {
@@ -51,12 +46,7 @@ final class ClientForms {
         }
     }
 
-    record Tracking(boolean keepsStateIfDropped) implements ClientAlgorithm, FixedMessages {
-        @StatesMessages
-        List<MessageShape> messageShapes(Layout layout, int clients) {
-            return MessageShape.statedBy(new GradientTracking(), layout, clients);
-        }
-
+    record Tracking(boolean keepsStateIfDropped) implements ClientAlgorithm {
         @Override
         public void round(Federation all) {
             double eta = all.scheduled(RATE);

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 class StoredTypesTest {
     private static final Path STORED = Path.of("../core/src/test/resources/stored");
     private static final String NEVER_WRITTEN = "grapevine.internal.settings.EarlierQuasiGlobalMomentum;";
-    private static final Set<String> SKIPPED_BY_GSON = Set.of("tunedByEarlierRule", "withoutTrials");
+    private static final Set<String> SKIPPED_BY_GSON = Set.of("irregular", "tunedByEarlierRule", "withoutTrials");
     private static final JavaClasses SHIPPED = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("grapevine");

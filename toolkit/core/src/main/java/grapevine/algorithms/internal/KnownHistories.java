@@ -4,9 +4,7 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.types.DataType;
-import grapevine.core.MessageKind;
 import grapevine.core.internal.RowBuffers;
-import grapevine.core.internal.messages.MessageShape;
 import java.nio.FloatBuffer;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
@@ -73,13 +71,6 @@ public final class KnownHistories {
         NDArray row = RowBuffers.array(like.getManager(), message, like.getDataType());
         DataType integers = like.getDataType() == DataType.FLOAT64 ? DataType.INT64 : DataType.INT32;
         return new NDList(row.get(":, :" + HEADER).toType(integers, true), row.get(":, " + HEADER + ":"));
-    }
-
-    /** The size of the {@link #parts} for a model of this width. The integers are as long as its numbers. */
-    public static MessageShape shape(long width) {
-        return MessageShape.of(MessageKind.COUNTER, HEADER)
-                .and(MessageKind.MODEL, width)
-                .byRelay();
     }
 
     /** The numbers of a message. One in a saved run may have a single part. */

@@ -20,7 +20,6 @@ import java.util.Objects;
  * @param entries what is kept for single links and clients
  * @param pattern the unnamed messages of the last round that had any, if the network remembers them
  * @param clients a row for each of the counts per client; null if these are not known
- * @param irregular whether pairwise exchanges are numbered in the order in which they begin
  * @param timeline null if virtual time has decided nothing
  */
 @Persistent("saved runs")
@@ -30,10 +29,9 @@ public record SavedNetwork(
         List<Entry> entries,
         List<String> pattern,
         double[][] clients,
-        boolean irregular,
         @Added SavedTimeline timeline) {
     /** That of a file which has none. */
-    public static final SavedNetwork UNKNOWN = new SavedNetwork(Map.of(), List.of(), List.of(), null, false, null);
+    public static final SavedNetwork UNKNOWN = new SavedNetwork(Map.of(), List.of(), List.of(), null, null);
 
     private static final String ARRAY = "network.";
 
@@ -125,7 +123,7 @@ public record SavedNetwork(
 
     /** Adds the arrays as {@link #write} does, without writing out the counts of all clients. */
     public void addArrays(Map<String, NDArray> arrays) {
-        new SavedNetwork(named, entries, pattern, null, irregular, timeline).write(arrays);
+        new SavedNetwork(named, entries, pattern, null, timeline).write(arrays);
     }
 
     /** The reverse of {@link #write}. */

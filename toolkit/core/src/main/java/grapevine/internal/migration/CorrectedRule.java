@@ -24,6 +24,7 @@ import grapevine.internal.settings.Setup;
 import grapevine.internal.stored.Corrections;
 import grapevine.metrics.TrainingLoss;
 import grapevine.simulation.internal.clients.ClientRun;
+import grapevine.simulation.internal.cost.Durations;
 import grapevine.simulation.internal.cost.LinkSpeeds;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.function.Predicate;
@@ -133,7 +134,14 @@ enum CorrectedRule {
             6,
             "noOverlap",
             "no client computed or sent more while a message travelled",
-            setup -> is(setup, ClientAlgorithm.class) && setup.messagesTakeTime());
+            setup -> is(setup, ClientAlgorithm.class) && setup.messagesTakeTime()),
+    PREDICTED_EXCHANGES(
+            7,
+            "predictedExchanges",
+            "an exchange of a shipped algorithm was computed when it ended, and its duration was predicted",
+            setup -> !isOwn(setup)
+                    && setup.timing().clocks() != null
+                    && Durations.chosen(setup.timing(), setup.channel()));
 
     private final int correctedIn;
     private final String oldSwitch;

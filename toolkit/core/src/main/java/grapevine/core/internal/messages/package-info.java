@@ -1,2 +1,2 @@
-/** What the shipped algorithms state about their messages before they send them. */
+/** What is known about an algorithm's messages before it runs. */
 package grapevine.core.internal.messages;

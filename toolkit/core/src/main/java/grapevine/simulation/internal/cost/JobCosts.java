@@ -1,6 +1,6 @@
 package grapevine.simulation.internal.cost;
 
-import grapevine.core.internal.messages.FixedMessages;
+import grapevine.core.internal.messages.EqualJobs;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 
 /**
- * How long each client of a server takes in one round, from what it has really computed and sent. If an algorithm always
- * sends the same messages, the first that were seen stand for all.
+ * How long each client of a server takes in one round, from what it has really computed and sent. If an algorithm has
+ * {@link EqualJobs}, the first that were seen stand for all.
  */
 public final class JobCosts {
     private final RunPlan plan;
@@ -44,7 +44,7 @@ public final class JobCosts {
     /** Learns from a step in which some clients took part, and each row computed so many undeclared gradients. */
     public void observe(Traffic sent, int[] undeclared, IntPredicate taking) {
         add(sent.clients, sent.timed(0), undeclared, taking, sent.overlap);
-        if (plan.algorithm() instanceof FixedMessages
+        if (plan.algorithm() instanceof EqualJobs
                 && plan.channel().compress() == null
                 && !plan.compressesAnswers()
                 && sent.calls().stream().allMatch(call -> call.messages() == seen.size()))

@@ -3,11 +3,8 @@ package grapevine.simulation.internal.network;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
-import ai.djl.ndarray.types.DataType;
 import grapevine.core.Consensus;
-import grapevine.core.MessageKind;
 import grapevine.core.Messages.Message;
-import grapevine.core.internal.messages.MessageShape;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.cost.Traffic;
 import grapevine.simulation.internal.cost.Transfer;
@@ -163,26 +160,6 @@ public final class Exchange implements Network {
         MessageId id = new MessageId(rules.spec().name(), 0).as(rules.spec());
         if (id.named()) names.add(id.name());
         return id;
-    }
-
-    /** Counts the messages of a pair that are declared in advance, without sending any. */
-    public void count(List<MessageShape> declared, DataType type) {
-        for (int call = 0; call < declared.size(); call++) {
-            MessageShape shape = declared.get(call);
-            MessageKind[] kinds =
-                    shape.parts().stream().map(MessageShape.Part::kind).toArray(MessageKind[]::new);
-            MessageEncoder encoder =
-                    new MessageEncoder(this, MessageRules.ofInbox(plan, MessageSpec.UNDECLARED.of(kinds)));
-            List<Transfer.Size> sizes = new ArrayList<>();
-            for (int row = 0; row < 2; row++) {
-                MessageId id = new MessageId(MessageId.UNNAMED, call);
-                NDList known = shape.relayed()
-                        ? RelayedEnvelopes.known(this, id, row, now.manager())
-                        : toAll(id.name()).known(call, row, now.manager());
-                sizes.add(new Transfer.Size(row, 1 - row, encoder.bytes(shape, type, known)));
-            }
-            traffic.between(now.links().delivery(), sizes);
-        }
     }
 
     @Override

@@ -5,7 +5,6 @@ import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.types.DataType;
 import grapevine.checkpoint.internal.SavedNetwork.Use;
-import grapevine.core.internal.messages.MessageShape;
 import grapevine.machine.internal.fusion.Fusion;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.cost.Traffic;
@@ -63,18 +62,6 @@ final class MessageEncoder {
             sent.add(copy.isEmpty() || made == A ? made : Fusion.take(made));
         }
         return new Encoded(sent, bytes);
-    }
-
-    /** The bytes of a message between clients that is declared in advance. */
-    long bytes(MessageShape shape, DataType models, NDList known) {
-        long bytes = 0;
-        for (int k = 0; k < shape.parts().size(); k++) {
-            long width =
-                    exchange.run.localColumns().sharedWidth(shape.parts().get(k).width());
-            DataType type = shape.parts().get(k).type().orElse(models);
-            bytes += rules.bytes(k, width, type, copy(known, k, width, type).isEmpty());
-        }
-        return bytes;
     }
 
     /** Empty before the first message, and after one of another size or type. */

@@ -93,7 +93,6 @@ public final class NetworkMemory<M extends NetworkMemory.OfName<M>> {
                                 .toList(),
                         pattern.last,
                         run.network().clients(),
-                        run.network().irregular(),
                         run.network().timeline()));
     }
 

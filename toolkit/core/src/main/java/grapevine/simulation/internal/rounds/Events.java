@@ -8,7 +8,6 @@ import grapevine.checkpoint.internal.ExchangeStart;
 import grapevine.core.RandomStreams;
 import grapevine.graph.Topology;
 import grapevine.simulation.internal.SavedRunChecks;
-import grapevine.simulation.internal.cost.Durations;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -51,9 +50,6 @@ final class Events {
 
     /** What events depend on, apart from clocks. */
     interface Clients {
-        /** How many gradients a client computes in one event. */
-        int gradients(int client);
-
         boolean there(int client, double time);
 
         /** No event can begin from this time until the one returned. */
@@ -64,23 +60,13 @@ final class Events {
         /** Whether two clients that begin an exchange have anything to send. */
         boolean talk(int one, int other, double time);
 
-        /** How long their messages take because of their size. */
-        double carrying(int one, int other);
-
-        /** How many messages a client sends in an exchange, one after the other. */
-        default int messages() {
-            return 1;
-        }
-
         /** The number of events that have ended. */
         default int done() {
             return 0;
         }
 
-        /** Lets an event begin, and returns its duration if that does not follow from the methods above. */
-        default OptionalDouble begin(Event event) {
-            return OptionalDouble.empty();
-        }
+        /** Lets an event begin, and returns its duration; none if nothing takes time. */
+        OptionalDouble begin(Event event);
     }
 
     /**
@@ -216,7 +202,7 @@ final class Events {
         int number = clients.done() + queue.size() - rings.length;
         OptionalDouble tried = clients.begin(
                 event(new Due(begin, false, one, other, talk, new ExchangeStart(initiator, number, begin, true))));
-        double duration = tried.orElseGet(() -> duration(one, other, talk));
+        double duration = tried.orElse(0);
         requireEnd(duration);
         return new Due(
                 begin + duration,
@@ -235,12 +221,6 @@ final class Events {
         return new int[] {clock, neighbors.isEmpty() ? clock : neighbors.get(random.nextInt(neighbors.size()))};
     }
 
-    private double duration(int one, int other, boolean talk) {
-        boolean exchangeOnly = one != other && timing.clocks().computing() > 0;
-        double computing = exchangeOnly ? 0 : Math.max(computing(one), computing(other));
-        return talk ? computing + exchanging(one, other) + clients.carrying(one, other) : computing;
-    }
-
     /** Rejects exchanges that take too long: clocks keep ringing meanwhile, and each ring costs time. */
     private void requireEnd(double duration) {
         double rate = exchanges * timing.clocks().rate()
@@ -250,20 +230,6 @@ final class Events {
                     + MOST_RINGS + " times, got one that takes "
                     + duration + "; call timing(t -> t.compute(times).link(times)) with shorter times or"
                     + " channel(c -> c.bandwidth(bytes)) with more bytes");
-    }
-
-    private double computing(int client) {
-        int count = clients.gradients(client);
-        return timing.computing(streams, client, meetings[client] * count, count);
-    }
-
-    private double exchanging(int one, int other) {
-        double all = 0;
-        for (int k = 0; timing.link() != null && k < clients.messages(); k++) {
-            long number = Durations.number(meetings[one], k);
-            all += Durations.longerLatency(timing, streams, one, other, number);
-        }
-        return all;
     }
 
     double time() {

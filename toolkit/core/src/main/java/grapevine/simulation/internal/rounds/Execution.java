@@ -291,13 +291,12 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
     }
 
     /** The state of the run without its messages. */
-    final RunState<S> saved(List<NDArray> draws, RunState.Upcoming upcoming, boolean irregular) {
+    final RunState<S> saved(List<NDArray> draws, RunState.Upcoming upcoming) {
         SavedNetwork counts = new SavedNetwork(
                 Map.of(),
                 clientMemory.save(),
                 List.of(),
                 traffic.ofClients(),
-                irregular,
                 clock.save(round).orElse(null));
         return new RunState<>(
                 state,

@@ -1,20 +1,24 @@
 package grapevine.simulation.internal.rounds;
 
+import ai.djl.ndarray.types.DataType;
 import grapevine.channel.Availability;
+import grapevine.channel.Channel;
 import grapevine.channel.Clocks;
 import grapevine.channel.Times;
 import grapevine.channel.Timing;
+import grapevine.core.Compression;
+import grapevine.core.RandomStreams;
 import grapevine.core.internal.Activity;
 import grapevine.graph.Topology;
+import grapevine.simulation.internal.cost.Durations;
 import grapevine.simulation.internal.cost.LinkSpeeds;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.function.IntFunction;
-import java.util.function.ToDoubleBiFunction;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -23,7 +27,7 @@ import java.util.stream.IntStream;
  * its error falls as the run goes on.
  *
  * <p>The result depends only on the plan and the round, so nothing is saved, and a fork has that of its own settings.
- * Crashes, traces, splits and triggers are left out.
+ * Crashes, traces, splits and triggers are left out, and each client is taken to send one model.
  */
 final class PairwiseActivity implements IntFunction<Activity> {
     private static final int AHEAD_PER_CLIENT = 1000, MOST_AHEAD = 200_000; // events
@@ -38,49 +42,46 @@ final class PairwiseActivity implements IntFunction<Activity> {
         counts = new long[clients];
     }
 
-    /** The activity by round, to be asked in ascending order. */
-    static IntFunction<Activity> of(RunPlan plan, Events.Clients clients) {
+    /** The activity by round, to be asked in ascending order, for models that share so many numbers. */
+    static IntFunction<Activity> of(RunPlan plan, long width, DataType type) {
         Topology graph = plan.mixing().usual().topology();
         Timing timing = plan.timing();
         if (graph.links() == 0) return round -> Activity.EQUAL;
-        ToDoubleBiFunction<Integer, Integer> carrying = carrying(plan, clients);
-        boolean oneBandwidth = !new LinkSpeeds(plan.channel()).measured();
-        if (timing.compute() == null && timing.link() == null && oneBandwidth && carrying.applyAsDouble(0, 1) == 0) {
+        if (!Durations.chosen(plan)) {
             Activity exact = regular(graph) ? Activity.EQUAL : instant(graph, timing.clocks());
             return round -> exact;
         }
-        if (oneBandwidth && regular(graph) && equalSurroundings(graph) && equalDurations(plan, clients))
+        boolean oneBandwidth = !new LinkSpeeds(plan.channel()).measured();
+        if (oneBandwidth && regular(graph) && equalSurroundings(graph) && equalDurations(plan))
             return round -> Activity.EQUAL;
         Availability all = plan.mixing().availability();
         Availability churn = new Availability().churn(all.churn()).away(all.away());
-        Events.Clients steady = new SteadyClients(plan, clients, churn, carrying);
+        Events.Clients steady = new SteadyClients(
+                timing, plan.channel(), churn, plan.streams(), i -> gradients(plan, i), modelBytes(plan, width, type));
         return new PairwiseActivity(new Events(graph, timing, plan.streams(), steady), graph.clients());
     }
 
-    /** All messages have the same size, so one time serves all links, or one for each if bandwidths differ. */
-    private static ToDoubleBiFunction<Integer, Integer> carrying(RunPlan plan, Events.Clients clients) {
-        List<int[]> edges = Events.edges(plan.mixing().usual().topology());
-        if (!new LinkSpeeds(plan.channel()).measured()) {
-            double all = clients.carrying(edges.get(0)[0], edges.get(0)[1]);
-            return (one, other) -> all;
-        }
-        Map<List<Integer>, Double> times = new HashMap<>();
-        for (int[] edge : edges) times.put(List.of(edge[0], edge[1]), clients.carrying(edge[0], edge[1]));
-        return (one, other) -> times.get(List.of(one, other));
+    private static long modelBytes(RunPlan plan, long width, DataType type) {
+        Compression compression = plan.channel().compress();
+        return compression == null ? width * type.getNumOfBytes() : compression.bytes(width, type, false);
     }
 
-    /** Clients that always send, and always return. */
-    private record SteadyClients(
-            RunPlan plan, Events.Clients real, Availability churn, ToDoubleBiFunction<Integer, Integer> transfer)
+    private static int gradients(RunPlan plan, int client) {
+        return plan.steps(client) * plan.algorithm().gradients(client);
+    }
+
+    /** Clients that always send so many bytes, and always return. */
+    record SteadyClients(
+            Timing timing,
+            Channel channel,
+            Availability churn,
+            RandomStreams streams,
+            IntUnaryOperator gradients,
+            long bytes)
             implements Events.Clients {
         @Override
-        public int gradients(int client) {
-            return real.gradients(client);
-        }
-
-        @Override
         public boolean there(int client, double time) {
-            return churn.there(plan.streams(), client, (int) time);
+            return churn.there(streams, client, (int) time);
         }
 
         @Override
@@ -89,13 +90,19 @@ final class PairwiseActivity implements IntFunction<Activity> {
         }
 
         @Override
-        public int messages() {
-            return real.messages();
-        }
-
-        @Override
-        public double carrying(int one, int other) {
-            return transfer.applyAsDouble(one, other);
+        public OptionalDouble begin(Events.Event event) {
+            int[] pair = event.clients();
+            boolean learns = pair.length == 1 || timing.clocks().computing() == 0;
+            double time = 0;
+            for (int row = 0; row < pair.length && learns; row++) {
+                int count = gradients.applyAsInt(pair[row]);
+                time = Math.max(time, timing.computing(streams, pair[row], event.before()[row] * count, count));
+            }
+            if (pair.length == 1) return OptionalDouble.of(time);
+            LinkSpeeds speeds = new LinkSpeeds(channel);
+            return OptionalDouble.of(time
+                    + Durations.longerLatency(timing, streams, pair[0], pair[1], event.before()[0])
+                    + bytes / Math.min(speeds.of(pair[0], pair[1]), speeds.of(pair[1], pair[0])));
         }
     }
 
@@ -143,10 +150,10 @@ final class PairwiseActivity implements IntFunction<Activity> {
     }
 
     /** Whether the same random numbers give all clients, and all links, the same durations. */
-    private static boolean equalDurations(RunPlan plan, Events.Clients clients) {
+    private static boolean equalDurations(RunPlan plan) {
         Times compute = plan.timing().compute(), link = plan.timing().link();
         if (compute != null
-                && !sameForAll(plan.clients(), i -> List.of(clients.gradients(i), totalTime(plan, compute, i))))
+                && !sameForAll(plan.clients(), i -> List.of(gradients(plan, i), totalTime(plan, compute, i))))
             return false;
         if (link == null) return true;
         List<int[]> edges = Events.edges(plan.mixing().usual().topology());

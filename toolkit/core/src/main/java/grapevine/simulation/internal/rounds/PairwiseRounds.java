@@ -4,15 +4,11 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import grapevine.checkpoint.RunState;
 import grapevine.core.Algorithm;
-import grapevine.core.MessageKind;
 import grapevine.core.Records;
 import grapevine.core.internal.Activity;
-import grapevine.core.internal.messages.FixedMessages;
-import grapevine.core.internal.messages.MessageShape;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.States;
 import grapevine.simulation.internal.cost.Durations;
-import grapevine.simulation.internal.cost.LinkSpeeds;
 import grapevine.simulation.internal.cost.Traffic;
 import grapevine.simulation.internal.links.Post;
 import grapevine.simulation.internal.links.RoundLinks;
@@ -44,24 +40,18 @@ import java.util.function.Supplier;
  * Two clients at a time: a round is the next exchange to end. The algorithm gets the rows of these two clients, their
  * weights and their gradients, and the rows that it returns are written back to the state.
  *
- * <p>The duration of an exchange must be known when it begins. So its step runs then, and takes effect when it ends;
- * both clients are busy meanwhile. If the duration follows from {@link FixedMessages}, the step waits for the end.
+ * <p>An exchange takes the time of what it computes and sends. So its step runs when it begins, and takes effect when it
+ * ends; both clients are busy meanwhile.
  */
 public final class PairwiseRounds<S extends Record & Algorithm.State> extends Execution<S> {
     private final Events events;
     private final NetworkMemory<PairMemory> memory;
     private final Map<Integer, Meeting> begun = new HashMap<>(); // by their first client
-    private boolean irregular; // whether exchanges are numbered in the order in which they begin
     private boolean forgotten; // whether the steps of exchanges that have begun are missing
-    private final List<MessageShape> expected; // of an exchange that has not begun; one model unless they are fixed
 
     /** With separate clocks for computing, exchanges involve no computation, and clients compute alone. */
     public PairwiseRounds(RunPlan plan, Algorithm<S> algorithm, NDManager base, float[] initialModel) {
         super(plan, algorithm, base, initialModel);
-        expected = algorithm instanceof FixedMessages fixed
-                ? MessageShape.statedBy(fixed, plan.task().layout(), plan.clients())
-                : List.of(
-                        MessageShape.of(MessageKind.MODEL, plan.task().layout().size()));
         Records.components(state()).forEach((name, value) -> requireRows(algorithm, name, value));
         requireApart(algorithm);
         own();
@@ -72,11 +62,6 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
 
     /** The clients at the beginning of an exchange. */
     private final class Pairs implements Events.Clients {
-        @Override
-        public int gradients(int client) {
-            return plan.steps(client) * plan.algorithm().gradients(client);
-        }
-
         @Override
         public boolean there(int client, double time) {
             return plan.mixing().availability().there(plan.streams(), client, time);
@@ -94,26 +79,6 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
         }
 
         @Override
-        public int messages() {
-            return expected.size();
-        }
-
-        @Override
-        public double carrying(int one, int other) {
-            if (!new LinkSpeeds(plan.channel()).limited()) return 0;
-            int[] pair = {one, other};
-            Durations durations = new Durations(plan, pair);
-            double[] links = durations.links(expectedTraffic(pair).calls(), 0);
-            double added = durations.carrying();
-            if (unequalSpeeds(pair)) // the slower message may be the one with the shorter latency
-            for (int k = 0; k < links.length; k++)
-                    added += links[k]
-                            - Durations.longerLatency(
-                                    plan.timing(), plan.streams(), one, other, Durations.number(0, k));
-            return added;
-        }
-
-        @Override
         public int done() {
             return round();
         }
@@ -121,57 +86,8 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
         @Override
         public OptionalDouble begin(Events.Event event) {
             if (!Durations.chosen(plan)) return OptionalDouble.empty();
-            int[] clients = event.clients();
-            irregular |= !(algorithm instanceof FixedMessages) || (event.talk() && unequalSpeeds(clients));
-            if (!irregular) return OptionalDouble.empty();
-            Durations durations = new Durations(plan, clients);
-            if (!(algorithm instanceof FixedMessages))
-                return OptionalDouble.of(begun(event).duration(durations));
-            Traffic coming = event.talk() ? expectedTraffic(clients) : new Traffic(plan, clients);
-            return OptionalDouble.of(duration(event, coming, new int[clients.length], durations));
+            return OptionalDouble.of(begun(event).duration(new Durations(plan, event.clients())));
         }
-    }
-
-    private boolean unequalSpeeds(int[] pair) {
-        LinkSpeeds speeds = new LinkSpeeds(plan.channel());
-        return speeds.of(pair[0], pair[1]) != speeds.of(pair[1], pair[0]);
-    }
-
-    private Traffic expectedTraffic(int[] pair) {
-        try (NDManager scope = base.newSubManager()) {
-            Traffic coming = new Traffic(plan, pair);
-            exchange(
-                            RoundOutcome.of(plan, round()),
-                            coming,
-                            () -> Rows.some(state().models(), pair, scope),
-                            scope,
-                            Optional.empty())
-                    .count(expected, type);
-            return coming;
-        }
-    }
-
-    private Exchange exchange(
-            RoundOutcome outcome,
-            Traffic sent,
-            Supplier<NDArray> models,
-            NDManager scope,
-            Optional<MessageLog.Page> log) {
-        Post post = memory.of(MessageId.UNNAMED).post(outcome, sent.clients, scope);
-        Supplier<NDArray> start = () -> shared(models.get(), scope);
-        return new Exchange(this, memory, outcome, post, sent, new Exchange.Start(start, start), log);
-    }
-
-    /** @param undeclared how many more gradients each client has computed than the algorithm declares */
-    private double duration(Events.Event event, Traffic sent, int[] undeclared, Durations durations) {
-        double computing = 0;
-        for (int row = 0; row < undeclared.length && learns(event); row++)
-            computing = Math.max(computing, durations.computing(row, event.before()[row], undeclared[row]));
-        return computing
-                + Arrays.stream(durations.links(sent.timed(0), event.before()[0]))
-                        .sum()
-                + durations.carrying()
-                - durations.overlapping(sent.overlap);
     }
 
     /** The steps of one event, with all that they leave behind. Nothing of it has taken effect yet. */
@@ -214,7 +130,7 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
             int[] clients = event.clients();
             logged.ifPresent(
                     log -> log.details.began(clients, before.models(), new int[clients.length], client -> true));
-            if (event.talk()) exchange = Optional.of(exchange(outcome, sent, before::models, scope, logged));
+            if (event.talk()) exchange = Optional.of(exchange(outcome));
             boolean learning = learns(event);
             StepCounts counts = learning
                     ? StepCounts.of(plan, clients, client -> true)
@@ -248,19 +164,23 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
             if (event.talk() || plan.clients() == 1) usage().endRound();
         }
 
-        double duration(Durations durations) {
-            return PairwiseRounds.this.duration(event, sent, local.requests().undeclared(event.clients()), durations);
+        private Exchange exchange(RoundOutcome outcome) {
+            Post post = memory.of(MessageId.UNNAMED).post(outcome, sent.clients, scope);
+            Supplier<NDArray> start = () -> shared(before.models(), scope);
+            return new Exchange(
+                    PairwiseRounds.this, memory, outcome, post, sent, new Exchange.Start(start, start), logged);
         }
 
-        /** Whether it did what the algorithm declares. */
-        boolean regular() {
-            boolean timed = event.talk() && (plan.timing().link() != null || new LinkSpeeds(plan.channel()).limited());
-            boolean asExpected = !sent.chosen
-                    && sent.calls().size() == expected.size()
-                    && sent.messages == 2L * sent.calls().size();
-            return (!timed || (asExpected && !unequalSpeeds(event.clients())))
-                    && Arrays.stream(local.requests().undeclared(event.clients()))
-                            .allMatch(more -> more == 0);
+        double duration(Durations durations) {
+            int[] undeclared = local.requests().undeclared(event.clients());
+            double computing = 0;
+            for (int row = 0; row < undeclared.length && learns(event); row++)
+                computing = Math.max(computing, durations.computing(row, event.before()[row], undeclared[row]));
+            return computing
+                    + Arrays.stream(durations.links(sent.timed(0), event.before()[0]))
+                            .sum()
+                    + durations.carrying()
+                    - durations.overlapping(sent.overlap);
         }
 
         @Override
@@ -296,13 +216,8 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
 
     @Override
     IntFunction<Activity> activityByRound() {
-        return PairwiseActivity.of(plan, new Pairs());
-    }
-
-    /** An exchange whose messages are fixed is computed when it ends, and sees the activity of that moment. */
-    @Override
-    public Activity activity(int t) {
-        return super.activity(algorithm instanceof FixedMessages ? round() : t);
+        return PairwiseActivity.of(
+                plan, localColumns().sharedWidth(plan.task().layout().size()), type);
     }
 
     @Override
@@ -334,7 +249,7 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
 
     @Override
     public boolean advance(long budget) {
-        if (forgotten && !(algorithm instanceof FixedMessages))
+        if (forgotten)
             for (Events.Event event : events.begun()) if (!begun.containsKey(event.clients()[0])) begun(event);
         forgotten = false;
         Events.Event event = events.next();
@@ -348,10 +263,7 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
             if (meeting.sent.bytes > budget - traffic.bytes) return false;
             write(meeting.after, clients);
             Durations durations = new Durations(plan, clients);
-            if (Durations.chosen(plan)) {
-                meeting.duration(durations);
-                irregular = irregular || !meeting.regular();
-            }
+            if (Durations.chosen(plan)) meeting.duration(durations);
             meeting.exchange.ifPresent(exchange -> {
                 exchange.commit();
                 exchange.forEachName((name, post) -> memory.of(name).met(clients, post, meeting.before.models()));
@@ -406,7 +318,7 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
 
     @Override
     public RunState<S> save(List<NDArray> draws) {
-        return memory.addedTo(saved(draws, events.save(), irregular));
+        return memory.addedTo(saved(draws, events.save()));
     }
 
     @Override
@@ -420,7 +332,6 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
         own();
         forgetBegun();
         memory.restore(round(), saved);
-        irregular = saved.network().irregular();
         events.restore(saved.upcoming());
     }
 
@@ -429,7 +340,6 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
         PairwiseRounds<?> before = (PairwiseRounds<?>) other;
         own();
         forgetBegun();
-        irregular = before.irregular;
         if (memory.continueFrom(before.memory, round(), messages) > 0)
             notes.accept("Messages that were overtaken are lost.");
         if (events.continueFrom(before.events)) notes.accept("Exchanges that had begun are abandoned.");

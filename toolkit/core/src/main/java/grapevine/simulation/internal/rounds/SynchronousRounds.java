@@ -402,7 +402,7 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
 
     @Override
     public RunState<S> save(List<NDArray> draws) {
-        return memory.addedTo(saved(draws, null, false));
+        return memory.addedTo(saved(draws, null));
     }
 
     @Override

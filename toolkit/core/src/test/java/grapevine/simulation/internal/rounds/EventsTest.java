@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.channel.Availability;
+import grapevine.channel.Channel;
 import grapevine.channel.Clocks;
 import grapevine.channel.ConstantTime;
 import grapevine.channel.ExponentialTime;
@@ -27,31 +29,14 @@ import org.junit.jupiter.api.Test;
 class EventsTest {
     private static final RandomStreams STREAMS = new RandomStreams(3);
 
-    /** Clients that are always there. */
-    private record Alike(int gradients, boolean talk) implements Events.Clients {
-        @Override
-        public int gradients(int client) {
-            return gradients;
-        }
-
-        @Override
-        public boolean there(int client, double time) {
-            return true;
-        }
-
-        @Override
-        public boolean talk(int one, int other, double time) {
-            return talk;
-        }
-
-        @Override
-        public double carrying(int one, int other) {
-            return 0;
-        }
+    private static Events events(Topology graph, Clocks clocks, Times compute, Times link) {
+        return events(graph, new Timing().clocks(clocks).compute(compute).link(link), 1);
     }
 
-    private static Events events(Topology graph, Clocks clocks, Times compute, Times link) {
-        return new Events(graph, new Timing().clocks(clocks).compute(compute).link(link), STREAMS, new Alike(1, true));
+    private static Events events(Topology graph, Timing timing, int gradients) {
+        var clients = new PairwiseActivity.SteadyClients(
+                timing, new Channel(), new Availability(), STREAMS, client -> gradients, 0);
+        return new Events(graph, timing, STREAMS, clients);
     }
 
     private static List<Events.Event> first(Events events, int count) {
@@ -143,9 +128,8 @@ class EventsTest {
     @Test
     void theSlowerOfTwoDecidesAndGradientsAreCounted() {
         Timing timing = new Timing().clocks(Clocks.clients(1)).compute(new Stragglers(new ConstantTime(1), 10, 0));
-        Events events = new Events(Topology.complete(2), timing, STREAMS, new Alike(3, true));
-        Events other =
-                new Events(Topology.complete(2), new Timing().clocks(Clocks.clients(1)), STREAMS, new Alike(3, true));
+        Events events = events(Topology.complete(2), timing, 3);
+        Events other = events(Topology.complete(2), new Timing().clocks(Clocks.clients(1)), 3);
         assertEquals(other.next().time() + 30, events.next().time(), 1e-9);
     }
 
@@ -236,18 +220,6 @@ class EventsTest {
         Thread.currentThread().interrupt();
         assertThrows(java.util.concurrent.CancellationException.class, fast::next);
         assertTrue(Thread.interrupted());
-    }
-
-    @Test
-    void whoIsSilentExchangesNothing() {
-        Timing timing = new Timing()
-                .clocks(Clocks.clients(1))
-                .compute(new ConstantTime(1))
-                .link(new ConstantTime(100));
-        Events silent = new Events(Topology.complete(2), timing, STREAMS, new Alike(1, false));
-        Events talking = new Events(Topology.complete(2), timing, STREAMS, new Alike(1, true));
-        assertEquals(talking.next().time() - 100, silent.next().time(), 1e-9);
-        assertFalse(silent.next().talk());
     }
 
     @Test
