@@ -77,11 +77,6 @@ class SharedRowsTest {
         public boolean stepsItself() {
             return inner.stepsItself();
         }
-
-        @Override
-        public boolean keepsStateIfDropped() {
-            return inner.keepsStateIfDropped();
-        }
     }
 
     private static void assertNear(double[][] expected, double[][] found, String name) {

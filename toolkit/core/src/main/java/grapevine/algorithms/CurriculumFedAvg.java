@@ -114,12 +114,6 @@ public record CurriculumFedAvg(double learningRate, Order order, Scoring scoring
         return new CurriculumFedAvg(learningRate, order, scoring, other);
     }
 
-    /** A client scores its examples with the model that it trained last. */
-    @Override
-    public boolean keepsStateIfDropped() {
-        return true;
-    }
-
     @Override
     public State init(NDArray X0) {
         return new State(X0, X0, X0.get(":, 0:1").zerosLike());

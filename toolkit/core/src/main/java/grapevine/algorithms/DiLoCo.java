@@ -88,12 +88,6 @@ public record DiLoCo(double learningRate, double weightDecay, OuterOptimizer out
         return weightDecay == 0 ? Served.super.promises() : Set.of(Promise.ENDS_WITH_EXCHANGE);
     }
 
-    /** A client's moments go on whether or not its update arrives. */
-    @Override
-    public boolean keepsStateIfDropped() {
-        return true;
-    }
-
     @Override
     public State init(NDArray X0) {
         return new State(X0, X0.concat(X0, 1).zerosLike(), X0.get(":, 0:1").zerosLike(), outer.init(Served.answer(X0)));

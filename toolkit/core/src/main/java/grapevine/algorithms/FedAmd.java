@@ -86,12 +86,6 @@ public record FedAmd(double learningRate, double anchors, int batches, @Added("1
         return 2;
     }
 
-    /** The server's mean has to follow the clients' gradients. */
-    @Override
-    public boolean keepsStateIfDropped() {
-        return false;
-    }
-
     @Override
     public State init(NDArray X0) {
         return new State(X0, X0.zerosLike(), X0.get("0:1").zerosLike());
@@ -120,7 +114,7 @@ public record FedAmd(double learningRate, double anchors, int batches, @Added("1
         NDArray moved = mixed.get(0), mining = mixed.get(2);
         return new State(
                 moved.div(mining.maximum(1e-12)).mul(serverRate).add(Served.answer(X)), // (3)
-                state.own().add(change),
+                state.own().add(change.mul(round.messages().arrived())),
                 state.mean()
                         .add(Served.answer(mixed.get(1)).mul(round.messages().participantsShare())));
     }

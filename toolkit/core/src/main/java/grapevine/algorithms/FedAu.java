@@ -68,12 +68,6 @@ public record FedAu(double learningRate, int longest, @Added("1.0") double serve
         return new FedAu(learningRate, longest, rate);
     }
 
-    /** The weights follow from the uploads that the server has seen. */
-    @Override
-    public boolean keepsStateIfDropped() {
-        return false;
-    }
-
     @Override
     public State init(NDArray X0) {
         NDArray zeros = X0.get(":, 0:1").transpose().zerosLike();
@@ -87,7 +81,8 @@ public record FedAu(double learningRate, int longest, @Added("1.0") double serve
         NDArray sum = round.messages()
                 .mix(Y.sub(X).mul(Served.ofActive(state.weight(), round)), MessageKind.SHARES)
                 .mul(round.messages().participantsShare());
-        NDArray participants = Served.participants(round), gap = state.gap().add(1);
+        NDArray participants = Served.ofAll(round.messages().arrived(), round),
+                gap = state.gap().add(1);
         NDArray ends = participants.maximum(gap.gte(longest).toType(gap.getDataType(), false)),
                 continues = ends.mul(-1).add(1);
         NDArray mean =

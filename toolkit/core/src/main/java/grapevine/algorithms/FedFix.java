@@ -63,12 +63,6 @@ public record FedFix(double learningRate, boolean fair, @Added("1.0") double ser
         return new FedFix(learningRate, fair, rate);
     }
 
-    /** A client's last model and its wait count from its last upload that arrived. */
-    @Override
-    public boolean keepsStateIfDropped() {
-        return false;
-    }
-
     @Override
     public State init(NDArray X0) {
         return new State(X0, X0, X0.get(":, 0:1").transpose().zerosLike());
@@ -87,7 +81,7 @@ public record FedFix(double learningRate, boolean fair, @Added("1.0") double ser
         X = round.messages().keepLocalLayers(X, Y);
         NDArray finished = round.messages().participating(),
                 working = finished.mul(-1).add(1);
-        NDArray waited = d.mul(Served.participants(round).mul(-1).add(1)); // (3)
+        NDArray waited = d.mul(Served.ofAll(finished, round).mul(-1).add(1)); // (3)
         return new State(X, X.mul(finished).add(state.sent().mul(working)), waited);
     }
 }

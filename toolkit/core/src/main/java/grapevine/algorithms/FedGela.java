@@ -90,12 +90,6 @@ public record FedGela(
         return new FedGela(learningRate, temperature, adapted, afterTraining);
     }
 
-    /** A personal model does not depend on the upload. */
-    @Override
-    public boolean keepsStateIfDropped() {
-        return true;
-    }
-
     @Override
     public State init(NDArray X0) {
         return new State(X0, X0);

@@ -68,12 +68,6 @@ public record FedSpeed(double learningRate, double lambda, double rho) implement
         return rho == 0 ? 1 : 2;
     }
 
-    /** The server's mean has to follow what the clients hold. */
-    @Override
-    public boolean keepsStateIfDropped() {
-        return false;
-    }
-
     @Override
     public State init(NDArray X0) {
         return new State(X0, X0.zerosLike(), X0.get("0:1").zerosLike());
@@ -94,7 +88,7 @@ public record FedSpeed(double learningRate, double lambda, double rho) implement
         });
         Messages messages = round.messages();
         NDArray average = round.messages().relativeTo(LAST_EXCHANGE).mix(Y),
-                moved = messages.zeroLocalLayers(Y.sub(X)).mul(messages.participating());
+                moved = messages.zeroLocalLayers(Y.sub(X)).mul(messages.arrived());
         NDArray mean = state.mean()
                 .add(messages.zeroLocalLayers(Served.answer(average.sub(X))).mul(messages.participantsShare()));
         return new State(average.add(mean), state.held().add(moved), mean); // (3), (4)

@@ -119,12 +119,6 @@ public record FederatedActiveLearning(double learningRate, LabelBudget budget, C
         return !(option instanceof LocalWork);
     }
 
-    /** A client keeps its labels and its trained model. */
-    @Override
-    public boolean keepsStateIfDropped() {
-        return true;
-    }
-
     @Override
     public State init(NDArray X0) {
         NDArray none = X0.getManager().ones(new Shape(X0.size(0), budget.total()), X0.getDataType());

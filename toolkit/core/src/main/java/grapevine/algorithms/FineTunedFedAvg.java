@@ -45,12 +45,6 @@ public record FineTunedFedAvg(double learningRate) implements Served<FineTunedFe
         this(0.1);
     }
 
-    /** A personal model does not depend on the upload. */
-    @Override
-    public boolean keepsStateIfDropped() {
-        return true;
-    }
-
     @Override
     public State init(NDArray X0) {
         return new State(X0, X0);

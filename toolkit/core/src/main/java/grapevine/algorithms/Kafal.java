@@ -90,12 +90,6 @@ public record Kafal(double learningRate, int labels, int times, int rounds, Choi
         return true;
     }
 
-    /** A client keeps the labels that it has asked for. */
-    @Override
-    public boolean keepsStateIfDropped() {
-        return true;
-    }
-
     @Override
     public State init(NDArray X0) {
         double[][] none = new double[(int) X0.getShape().get(0)][labels * times];

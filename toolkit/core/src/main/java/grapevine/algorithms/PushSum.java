@@ -33,9 +33,9 @@ import java.util.Set;
  *
  * <p>Per round: 1 gradient, 1 message of d + 1 floats per link.
  *
- * <p>Faults: clients agree on the mean despite stale and reordered messages, churn, network partitions, changing
- * graphs, {@code TopK} and {@code Choco}. With dropped or duplicated messages, and after a crash, they agree on another
- * value. Under {@code delay(k)}, they need {@code new ColumnStochasticWeights()} if their numbers of neighbours differ.
+ * <p>Faults: clients agree on the mean despite stale, reordered and dropped messages, churn, network partitions, changing
+ * graphs, {@code TopK} and {@code Choco}. A dropped share arrives with the next message over its link. With duplicated messages, and after a
+ * crash, they agree on another value. Under {@code delay(k)}, they need {@code new ColumnStochasticWeights()} if their numbers of neighbours differ.
  *
  * <p>Assran, Loizou, Ballas, Rabbat, <a href="https://arxiv.org/abs/1811.10792">Stochastic Gradient Push for
  * Distributed Deep Learning</a>, ICML 2019, Algorithm 1 (SGP). Differs: P is the same in all rounds, and the momentum
@@ -45,7 +45,7 @@ import java.util.Set;
  */
 @Guarantee(
         to = Guarantee.MEAN,
-        unless = {Condition.DROPS, Condition.DUPLICATES, Condition.ROUNDING, Condition.TRIGGER, Condition.CRASHES})
+        unless = {Condition.DUPLICATES, Condition.ROUNDING, Condition.TRIGGER, Condition.CRASHES})
 public record PushSum(double learningRate) implements Algorithm<PushSum.State>, PlainGossip {
 
     /**

@@ -22,8 +22,8 @@ import grapevine.core.internal.UploadEffects;
  *   X_{t+1} = mean_S Y,   c &lt;- c + sum_S (C' - C) / n                              (3)
  * </pre>
  *
- * <p>With full gradients it converges to the optimum, however different the clients' data; FedAvg does not. Clients
- * have to store C between the rounds in which they participate.
+ * <p>With full gradients it converges to the optimum, however different the clients' data; FedAvg does not. Clients have to store C between the rounds in which they participate. A client changes C only if
+ * its upload has arrived, which the server acknowledges.
  *
  * <p>Under compression a client changes C by what the server gets, so that c stays their mean. For an unbiased compressor
  * it first divides that change by 1 + the relative squared error, as in DIANA. No defence keeps that mean, so with one,
@@ -58,12 +58,6 @@ public record Scaffold(double learningRate) implements Served<Scaffold.State> {
         this(0.1);
     }
 
-    /** The server's control variate has to stay the mean of the clients'. */
-    @Override
-    public boolean keepsStateIfDropped() {
-        return false;
-    }
-
     @Override
     public State init(NDArray X0) {
         return new State(X0, X0.zerosLike(), X0.get("0:1").zerosLike());
@@ -92,7 +86,7 @@ public record Scaffold(double learningRate) implements Served<Scaffold.State> {
             change = effects.compressionError(1).map(change::add).orElse(change);
         return new State(
                 mixed.get(0),
-                state.own().add(change),
+                state.own().add(change.mul(round.messages().arrived())),
                 state.common()
                         .add(Served.answer(mixed.get(1)).mul(round.messages().participantsShare()))); // (3)
     }

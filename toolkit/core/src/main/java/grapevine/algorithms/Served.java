@@ -46,13 +46,12 @@ interface Served<S extends Record & Algorithm.State> extends Algorithm<S> {
                 numbers);
     }
 
-    /** 1 for each of all clients that takes part and 0 for the others, shape (1, n). */
-    static NDArray participants(Round round) {
-        NDArray column = round.messages().participating();
-        double[][] taking = Rows.of(column),
+    /** From a column with a number for each active client, those of all clients, shape (1, n); the others have 0. */
+    static NDArray ofAll(NDArray column, Round round) {
+        double[][] numbers = Rows.of(column),
                 all = new double[1][round.messages().clients()];
         int[] active = round.messages().active();
-        for (int r = 0; r < active.length; r++) all[0][active[r]] = taking[r][0];
+        for (int r = 0; r < active.length; r++) all[0][active[r]] = numbers[r][0];
         return Rows.array(all, column);
     }
 

@@ -13,8 +13,7 @@ import java.util.random.RandomGenerator;
  * </pre>
  *
  * <p>Li, Xu, Chen, Giannakis, Ling, <a href="https://arxiv.org/abs/1811.03761">RSA: Byzantine-Robust Stochastic
- * Aggregation Methods for Distributed Learning from Heterogeneous Datasets</a>, AAAI 2019. Differs: it flips whatever
- * is sent, not only gradients.
+ * Aggregation Methods for Distributed Learning from Heterogeneous Datasets</a>, AAAI 2019. Differs: it flips updates with a server, and models on a graph.
  *
  * @param scale the factor in (1), > 0
  */

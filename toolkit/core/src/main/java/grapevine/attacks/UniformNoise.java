@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
  * Attackers send independent numbers that are uniform in [0, bound). Unlike those of {@link GaussianNoise}, their
  * messages share a direction: any two have a cosine of about 3/4.
  *
- * <pre>{@code Experiment.complete(15).algorithm(new ParallelSgd(0.2)).attack(3, new UniformNoise())}</pre>
+ * <pre>{@code Experiment.federated(15, 15).algorithm(new ParallelSgd(0.2)).attack(3, new UniformNoise())}</pre>
  *
  * <p>The attack of Almasi, Mishra, Vamanan, Ravi, <a href="https://arxiv.org/abs/2302.05865">Flag Aggregator</a>, ICLR
  * 2024.

@@ -12,8 +12,7 @@ import java.util.Locale;
  * algorithm. Probabilities apply to each message independently.
  *
  * <p>What a fault does to a message depends on its {@link grapevine.core.MessageKind}; docs/reference/network.md has the table. A run
- * warns if a fault voids what its algorithm guarantees. If messages build on earlier ones, as in {@link TopK}, the next
- * round makes up for a dropped message.
+ * warns if a fault voids what its algorithm guarantees. If messages build on earlier ones, as in {@link TopK}, a dropped one is sent again with the next, and counted.
  *
  * @param drop in [0, 1): the message never arrives; its weight goes to the receiver's own model
  * @param duplicate in [0, 1): it arrives twice
@@ -146,9 +145,8 @@ public record Channel(
      * Compresses what clients send, such as by {@code new Quantized(8)} or {@code new TopK(0.1)}.
      *
      * <p>On a graph, the consensus step size of {@code Choco} applies under every merge, also in KL-Adam and with a
-     * defence. With a server it has no use, and an upload is compressed as its difference from its reference. Unless
-     * you give that as an array, {@code mix} sends a piece of a model in full the first time, and {@code toServer}
-     * compresses a piece as it is until {@code fromServer} has sent one of that size.
+     * defence. With a server it has no use, and an upload is compressed as its difference from its {@link
+     * grapevine.core.MessageReference reference}.
      */
     public Channel compress(Compression compression) {
         return Records.with(this, "compress", compression);
@@ -162,13 +160,12 @@ public record Channel(
      * <pre>{@code Experiment.federated(8, 8).channel(c -> c.compress(new Quantized(4)).compressAnswers(new Quantized(4)))}</pre>
      *
      * <p>{@code shareModel}, an array from {@code weights()} and by default {@code fromServer} send a model. Shares,
-     * and messages with a reference, are updates. The answer to a {@code mix} is the uploads' reference plus the
-     * compressed mean update, from which an outer optimizer then steps. Integers and counters are sent in full, and for
+     * and messages with a reference, are updates. The answer to a {@code mix} of models is one, from which an outer optimizer then steps. Integers and counters are sent in full, and for
      * models an unbiased compression is scaled as in {@code Choco}.
      *
      * <p>The copy of the server's model starts at the clients' common first model. The first message of any other model
-     * is sent in full, as is one of another size than the last. Missed updates are not made up for. After {@code
-     * shareModel}, clients end the round with their copy, unless the server has changed these weights since.
+     * is sent in full, as is one of another size than the last. Missed updates are not made up for. After {@code shareModel}, clients end the round, and are tested, with the copy that the server's latest weights give
+     * them. The server adds the updates of uploaded weights to its own, and not to that copy.
      */
     public Channel compressAnswers(Compression compression) {
         return Records.with(this, "compressAnswers", compression);

@@ -23,9 +23,8 @@ import grapevine.machine.internal.rows.LargestChanges;
  * sent; gamma = fraction is safe in practice. With {@code gossipSgd()} this is CHOCO-SGD but for the first message;
  * {@link Choco} compresses that, too.
  *
- * <p>All neighbours share one copy S of what a client sent. A neighbour that misses a message therefore lacks it only
- * in that round, as if it were sent again at no cost, and drops do less harm than in a real network. Likewise, with
- * {@code asynchronous()}, two clients know everything that each of them sent in earlier exchanges, even to others.
+ * <p>A neighbour that has missed messages, or meets the client for the first time, gets them with the next one, or gets all
+ * numbers if that is cheaper. These bytes are counted, and so is one for the acknowledgement if messages can be dropped.
  *
  * <p>Koloskova, Stich, Jaggi, <a href="https://arxiv.org/abs/1902.00340">Decentralized Stochastic Optimization and
  * Gossip Algorithms with Compressed Communication</a>, ICML 2019, Algorithm 1 (CHOCO-gossip).

@@ -137,21 +137,6 @@ public interface Algorithm<S extends Record & Algorithm.State> {
     }
 
     /**
-     * Whether a client whose upload to a server is dropped keeps what it has computed in that round: its memory, its own networks
-     * and the buffers of its optimizers. Say true for state that is only the client's, such as a personal model. Say false for
-     * state that must match what the server got, such as control variates; the client then goes back to before the round.
-     * By default false, and a run says so once if that has discarded anything.
-     *
-     * <p>DiLoCo, FineTunedFedAvg, FedGela, CurriculumFedAvg, FederatedActiveLearning and Kafal keep their state.
-     * Scaffold, FedSpeed, FedAmd, FedAu and FedFix go back. The other shipped algorithms keep it if they have local
-     * layers. In any case, the client counts as absent for an attack, and a round without any upload leaves the
-     * server's model as it was.
-     */
-    default boolean keepsStateIfDropped() {
-        return false;
-    }
-
-    /**
      * The state after several local calls of {@link #step}, if there is a faster way to the same numbers; by default
      * empty. This is only a shortcut: to take local steps, let {@link #step} be repeated, or see {@link #stepsItself}.
      */

@@ -6,8 +6,12 @@ import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
 /**
- * What Byzantine clients send instead of their true messages. They know all messages of the exchange; their own state
- * is updated as if they were honest. Attacks are records.
+ * What Byzantine clients send instead of their true messages. They know all messages of the exchange, but not which will be
+ * dropped; their own state is updated as if they were honest. Attacks are records. A {@link LinkAttack} sends each receiver
+ * something else.
+ *
+ * <p>An attack has the same target in every algorithm: updates with a server, and models on a graph. One that takes the
+ * {@code start} of the models gets models there too. {@link #onUpdates} and {@link #onModels} choose otherwise.
  */
 public interface Attack {
 
@@ -46,8 +50,8 @@ public interface Attack {
     }
 
     /**
-     * Declares that this attack is meant for the models that clients send, and takes {@link #onUpdates} back. Without
-     * either, an attack forges what is sent, and a run with a server says so if that is a model.
+     * The same attack on the models that clients send, which takes {@link #onUpdates} back. A run refuses it for an algorithm
+     * that sends only updates or gradients.
      */
     default Attack onModels() {
         return ScheduledAttack.with(ScheduledAttack.of(this), "models", true);

@@ -33,13 +33,8 @@ public interface Client extends Party {
     /**
      * Sends the same message to all neighbours. A server answers with the mean of all such messages.
      *
-     * <p>If all clients send arrays of the same shapes, faults and compression treat this as they treat {@code
-     * round.mix}. The one difference concerns a client that misses the first round: a compressor's copy of it begins at
-     * its initial model, whereas in the matrix form it begins after a step.
-     *
-     * <p>Otherwise the message follows the rules for chosen neighbours. While messages are late or are compressed with
-     * a memory, a name cannot go from the first case to the second. So use {@code sendTo} for a message that is
-     * sometimes left out.
+     * <p>If all clients send arrays of the same shapes to all their neighbours, by this call or by {@link #sendTo}, faults and
+     * compression treat that as they treat {@code round.mix}. Otherwise the rules of {@link NamedMessage#send} hold.
      */
     SentMessage sendToNeighbors(String name, NDArray... parts);
 
@@ -50,12 +45,21 @@ public interface Client extends Party {
      */
     SentMessage sendTo(int neighbor, String name, NDArray... parts);
 
-    /** Uploads a message. If it is dropped, {@link Algorithm#keepsStateIfDropped} decides what the client keeps of this round. */
+    /** Uploads a message. If it is dropped, the client still keeps all that it has computed. */
     SentMessage sendToServer(String name, NDArray... parts);
 
     /**
-     * Its message from an earlier phase of this round after compression, for a method that feeds the error back itself. It is an
-     * upload, or one that all clients have sent with {@link #sendToNeighbors}.
+     * Whether its upload from an earlier phase of this round has reached the server. State that has to stay in step with the
+     * server's, such as a control variate, should change only then. If uploads can be dropped, asking costs one byte from the
+     * server.
+     *
+     * @throws IllegalArgumentException if it has uploaded nothing under this name
+     */
+    boolean arrived(String name);
+
+    /**
+     * Its message from an earlier phase of this round after compression, for a method that feeds the error back itself. It is an upload, or one that all
+     * clients have sent with {@link #sendToNeighbors}. The compression must have no error feedback of its own.
      */
     NDList uploaded(String name);
 }

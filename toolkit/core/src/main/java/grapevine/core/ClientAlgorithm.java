@@ -26,7 +26,7 @@ public interface ClientAlgorithm extends Algorithm<ClientModels> {
     /**
      * One round, with all its local steps. With {@code asynchronous()}, it is one exchange between two clients.
      *
-     * <p>It is not called if nobody takes part. With a server's {@code buffer}, {@code deadline} or {@code waitFor}, it is
+     * <p>It is not called if nobody is drawn or takes part. With a server's {@code buffer}, {@code deadline} or {@code waitFor}, it is
      * also called on trial, so keep what it counts in {@code memory()}.
      *
      * <p>Real peers run it if all clients only call {@code sendToNeighbors},

@@ -96,8 +96,7 @@ public interface Compression {
     }
 
     /**
-     * Whether messages build on earlier ones. Each client remembers one copy for all its neighbours, even for those
-     * that missed a message. With {@code asynchronous()}, the two messages of an exchange are compressed one by one.
+     * Whether messages build on earlier ones. A neighbour that has missed some is sent them again, which is counted. With {@code asynchronous()}, the two messages of an exchange are compressed one by one.
      */
     default boolean remembers() {
         return false;

@@ -18,10 +18,9 @@ package grapevine.core;
  * shares on their reference, and other kinds on each client's own. Shares that are in transit wait for an absent
  * receiver.
  *
- * <p>Push-sum divides by its counter, so two rules keep that from draining. With {@code staleness(k)}, a client sends
- * only 1 / (k + 1) of the usual amount of shares that have a counter. If such a share is dropped, the receiver still
- * adds the missing counter to its own, and adds its own estimate times that counter to its sums. Compressed copies of
- * such shares are scaled by the change of their counter.
+ * <p>Push-sum divides by its counter, so two rules keep that from draining. With {@code staleness(k)}, a client sends only
+ * 1 / (k + 1) of the usual amount of shares that have a counter. If such a share is dropped, it arrives with the next message
+ * over its link, as in push-sum with running sums. Compressed copies of such shares are scaled by the change of their counter.
  */
 public enum MessageKind {
     /** An estimate that receivers merge with their own, such as a model or its momentum. */
@@ -40,5 +39,8 @@ public enum MessageKind {
      * A few numbers that are neither compressed nor forged, such as a number of steps. With shares, it is one number
      * that says how many models they add up, and it is divided as they are.
      */
-    COUNTER
+    COUNTER,
+
+    /** Numbers that are neither a model nor an update, such as predictions. Each message is compressed by itself. */
+    VALUES
 }

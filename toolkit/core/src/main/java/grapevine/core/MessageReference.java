@@ -12,18 +12,13 @@ import java.util.Optional;
  * <p>An array that serves as a reference is neither sent nor counted, so the receivers must know it already. A defence
  * centres on its first row. Shares are relative to 0 unless they have a counter.
  *
- * <p>If an option reads the reference, a run warns of {@code LAST_EXCHANGE} for a piece of a model, and for a model
- * that is sent in some rounds only, sent several times, or trained after it was mixed.
- *
- * <p>Without a reference, the run judges by the numbers. It recognises the result of a gradient step or of a local
- * loop, and its update. It takes any other array for a model if that lies nearer to the sender's model than to 0,
- * unless the array only follows the step, as the signs of an update do. Where this matters, the run prints what it
- * assumed.
+ * <p>Without a reference, a model is relative to what both ends have. That is the model which all clients of a server hold, or
+ * else the result of the last message of its name; if there is none, it is sent in full. On a graph, where only attacks ask
+ * for it, it is the model with which the round began.
  */
 public final class MessageReference {
     /**
-     * For a model that is sent once in every round, after all its training: the model with which the round began, which
-     * the last exchange gave. For any other use of a model or a piece of one, give an array.
+     * For a model or a piece of one; this is the default for {@link MessageKind#MODEL}.
      */
     public static final MessageReference LAST_EXCHANGE = new MessageReference("LAST_EXCHANGE", Optional.empty());
 

@@ -13,8 +13,8 @@ public interface Messages {
     /**
      * A message with a name, which clients can send in some rounds only, to chosen neighbours, or to a server.
      *
-     * <p>Unnamed messages are known by their order within the round, so a run warns if their number or sizes change. It
-     * cannot notice that two of the same size take turns. Under {@code staleness(k)}, a named {@code mix} gets the
+     * <p>Unnamed messages are known by their order within the round, so a network that remembers messages refuses a round
+     * with other ones. Under {@code staleness(k)}, a named {@code mix} gets the
      * newest message of its name that is at least k rounds old, even if it got that before. Under {@code delay(k)}, it
      * gets only one of exactly that age.
      *
@@ -27,7 +27,7 @@ public interface Messages {
 
     /**
      * Says what the messages that the result sends are relative to, as in {@code relativeTo(MessageReference.ZERO).mix(G)}.
-     * Compressed uploads, attacks on updates and a server's defence need that, and otherwise judge it by the numbers.
+     * Compressed uploads, attacks on updates and a server's defence act on the difference.
      *
      * @param references one for each part, or one for all; counters, positive parts and integers have none
      */
@@ -174,7 +174,7 @@ public interface Messages {
     }
 
     /**
-     * False if there is a server and no message of this step reaches it, since all are dropped or nobody takes part.
+     * False if there is a server and none of the last uploads has reached it, since all were dropped or nobody takes part.
      * {@link Round#mix} then returns each client's own row.
      */
     default boolean reachServer() {
@@ -236,15 +236,26 @@ public interface Messages {
     /** n, the total number of clients, even in pairwise exchanges. */
     int clients();
 
-    /**
-     * 1 for each client that takes part in this round and 0 for the others, shape (n, 1). A client whose upload to a
-     * server is dropped does not take part.
-     */
+    /** 1 for each client that takes part in this round and 0 for the others, shape (n, 1). It says nothing of dropped messages. */
     NDArray participating();
 
     /**
+     * 1 for each client whose last upload has reached the server and 0 for the others, shape (n, 1). State that has to stay in
+     * step with the server's, such as a control variate, should change only there. If uploads can be dropped, asking adds one
+     * byte to each answer. Without a server, this is {@link #participating}.
+     *
+     * <pre>{@code NDArray mean = round.messages().mix(change, MessageKind.SHARES), C = state.own().add(change.mul(round.messages().arrived()));}</pre>
+     *
+     * @throws IllegalArgumentException before the step's first upload
+     */
+    default NDArray arrived() {
+        return participating();
+    }
+
+    /**
      * The weight that a server gives this round's participants together if all clients take part, in [0, 1]: by default
-     * their share of the data. Multiplied by their mean, it gives their part of the mean over all clients.
+     * their share of the data. After an upload, only those count whose message has arrived. Multiplied by their
+     * mean, it gives their part of the mean over all clients.
      *
      * @throws UnsupportedOperationException by default; the rounds of an experiment support it
      */

@@ -26,7 +26,7 @@ import java.util.function.IntFunction;
 public interface NamedMessage {
     /**
      * Says what this message is relative to, as in {@code relativeTo(MessageReference.ZERO).mix(G)}.
-     * Compressed uploads, attacks on updates and a server's defence need that, and otherwise judge it by the numbers.
+     * Compressed uploads, attacks on updates and a server's defence act on the difference.
      *
      * @param references one for each part, or one for all; counters, positive parts and integers have none
      */
@@ -54,17 +54,15 @@ public interface NamedMessage {
     /**
      * Asks for a message for each link of the round, and returns the inbox of each row.
      *
-     * <p>Messages that cross a link in the same round share their faults. Dropped ones are counted and take their time,
+     * <p>Each call has faults of its own. Dropped ones are counted and take their time,
      * a duplicate is delivered once, and an overtaken one arrives after its successor if the link is still there. To
      * read a late message that you sent only once, go on calling this with null.
      *
      * <p>If several late models arrive over one link together, the last one replaces the others, and those for an absent
      * client are lost. Declare amounts that add up as shares, since all of these wait for their receiver. You then
-     * subtract what you give away yourself. An inbox can have several shares from one sender, and a dropped share is
-     * gone with its counter, unlike in {@code mix}.
+     * subtract what you give away yourself. An inbox can have several shares from one sender, and a dropped share is gone with its counter, whereas {@code mix} sends it again.
      *
-     * <p>Compression and attacks work part by part, and leave integers, booleans and counters uncompressed. A
-     * compressed message arrives without CHOCO's step. {@code TopK} and {@code Choco} keep a copy for each link, which
+     * <p>Compression and attacks work part by part, and leave integers, booleans and counters uncompressed. A model arrives with CHOCO's step if its receiver sends one back in the same call. {@code TopK} and {@code Choco} keep a copy for each link, which
      * starts anew if the size changes. They suit only arrays whose positions keep their meaning, so use {@code
      * Quantized} for the values of a sparse model.
      *
@@ -86,12 +84,12 @@ public interface NamedMessage {
     List<List<Message>> send(IntFunction<List<Integer>> receivers, BiFunction<Integer, Integer, NDList> message);
 
     /**
-     * Each client asks chosen neighbours for their message. The answers are messages like any other; the requests take
-     * no bytes or time, and are never dropped.
+     * Each client asks chosen neighbours for their message. A request is a message of one byte, which is answered if and when it
+     * arrives.
      *
      * @param senders whom a client asks; it is called only if the client has {@link Messages#inNeighbors}
      * @param message what a sender, the first argument, answers the client that asked
-     * @throws IllegalArgumentException if a sender is no neighbour, or is chosen twice
+     * @throws IllegalArgumentException if a sender has no link in each direction, or is chosen twice
      */
     List<List<Message>> pull(IntFunction<List<Integer>> senders, BiFunction<Integer, Integer, NDList> message);
 

@@ -10,7 +10,9 @@ import ai.djl.ndarray.NDArray;
 public interface SentMessage {
 
     /**
-     * Says what its arrays are: one kind for all, or one for each. By default they are treated as models.
+     * Says what its arrays are: one kind for all, or one for each. The result of {@link Learner#weights} is a model
+     * anyway, and that of {@link Learner#gradient} a gradient. Any other array arrives as it was sent, and an option that has
+     * to know what it is refuses the run.
      *
      * <p>Send counts and labels as {@code COUNTER}, which is neither compressed, forged nor defended. If the experiment
      * has a defence, only such messages can be read one by one.
@@ -19,12 +21,8 @@ public interface SentMessage {
 
     /**
      * Says from what its first arrays differ, so that compressed uploads, attacks on updates and a server's defence act on
-     * that difference. The result of {@link Learner#weights} is relative to the weights that were last received or began
-     * the round. Any other array is judged by its numbers, and the run says what it took it for. Give zeros for an update.
-     *
-     * <p>Weights count as received also if a network has copied them from another one that received them. To judge any
-     * other array, the run compares it with the client's networks, their parts, and the weights that the server has
-     * sent.
+     * that difference. The result of {@link Learner#weights} is relative to the weights that were last received or began the round.
+     * If a server does not have these, it is relative to the client's last upload.
      *
      * @param references arrays that the receiver knows already, in the order of the parts
      */

@@ -48,7 +48,7 @@ public interface Server extends Party {
         throw new UnsupportedOperationException("sent(name) needs the round of an experiment, got " + this);
     }
 
-    /** The clients that take part in this round, in ascending order. */
+    /** The clients that it has drawn for this round, in ascending order. Under churn, some leave after their download. */
     List<Integer> participants();
 
     /**

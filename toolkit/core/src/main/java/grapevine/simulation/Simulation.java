@@ -544,7 +544,7 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
     public boolean[] participated() {
         if (execution.round() == 0) return new boolean[plan.clients()];
         RoundOutcome last = RoundOutcome.of(plan, execution.round() - 1);
-        return Rows.mask(plan.clients(), usage().sends() ? last::participates : last::present);
+        return Rows.mask(plan.clients(), last::present);
     }
 
     /** What the algorithm has used of the rounds since this simulation was created, which the toolkit needs for its warnings. */

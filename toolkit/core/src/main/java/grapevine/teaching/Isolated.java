@@ -80,11 +80,6 @@ record Isolated(ClientAlgorithm algorithm) implements ClientAlgorithm {
                     "phases that run to their end", "an exception that round(all) caught", "catch it inside the phase");
     }
 
-    @Override
-    public boolean keepsStateIfDropped() {
-        return algorithm.keepsStateIfDropped();
-    }
-
     private static final class CheckedPhases implements Federation {
         private final Federation all;
         private final StatelessCode checker;

@@ -65,10 +65,6 @@ class LargeModelLawsTest {
 
     /** An algorithm that gets all rows and takes its local steps one by one, on the mini-batches of the shipped ones. */
     record Whole<S extends Record & Algorithm.State>(Algorithm<S> inner) implements Algorithm<S>, LooksAhead {
-        @Override
-        public boolean keepsStateIfDropped() {
-            return inner.keepsStateIfDropped();
-        }
 
         @Override
         public Set<Promise> promises() {

@@ -69,7 +69,11 @@ public record SavedNetwork(
         /** The compression of a server's answers builds on it. */
         DOWNLINK,
         /** It replaces a frozen matrix of the model. */
-        FROZEN;
+        FROZEN,
+        /** It counts the bytes of the messages on which a receiver's copy builds. */
+        BACKLOG,
+        /** It is a dropped share, which arrives with the next message over its link. */
+        DROPPED;
 
         /** Whether the clients or their server keep it, and not the network. */
         public boolean ofClients() {

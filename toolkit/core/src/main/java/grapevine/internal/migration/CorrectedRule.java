@@ -124,12 +124,10 @@ enum CorrectedRule {
             "the test sample had an example of each class, however rare",
             setup -> setup.observation().evaluateOn() != null),
     DROPS_ERASE_STATE(
-            6,
+            7,
             "dropsEraseState",
             "a client whose upload was dropped lost its own training",
-            setup -> dropsUploads(setup)
-                    && !isOwn(setup)
-                    && (setup.algorithm().keepsStateIfDropped() || trainsWith(setup, LocalParameters.class))),
+            setup -> dropsUploads(setup)),
     NO_OVERLAP(
             6,
             "noOverlap",

@@ -155,7 +155,8 @@ public record Replay(Setup setup, Lineage lineage, int rounds, String data, List
     }
 
     private static boolean measuresUpdates(Setup setup) {
-        return (setup.attackers() != null && setup.attackers().attack() instanceof OnUpdates)
+        return (setup.attackers() != null
+                        && (setup.served() || setup.attackers().attack() instanceof OnUpdates))
                 || (setup.served() && setup.channel().compress() != null)
                 || setup.channel().compressAnswers() != null;
     }

@@ -5,13 +5,11 @@ import grapevine.channel.TopK;
 import grapevine.core.ClientAlgorithm;
 import grapevine.core.Compression;
 import grapevine.core.MessageKind;
-import grapevine.core.internal.Condition;
 import grapevine.graph.Topology;
 import grapevine.internal.code.Text;
 import grapevine.internal.settings.Setup;
 import grapevine.simulation.internal.AlgorithmUsage.Sent;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -24,27 +22,9 @@ record CompressionWarnings(Setup setup, ObservedRun run) {
         if (run.usage().none(Sent::compressed))
             return List.of(
                     call() + " has had no effect, since " + algorithm() + " has sent only integers or counters.");
-        return Stream.of(unusedStep(compression), innerStep(compression), growingError(compression), uncountedCopies())
+        return Stream.of(unusedStep(compression), innerStep(compression), growingError(compression))
                 .flatMap(Optional::stream)
                 .toList();
-    }
-
-    /** All neighbours share one copy of a client's row, also those that have missed the messages which built it. */
-    private Optional<String> uncountedCopies() {
-        return missing(Condition.CHANGING_GRAPH, Condition.PAIRS)
-                .map(
-                        links -> "With " + links + ", " + call()
-                                + " counts too few bytes: each message builds on the earlier ones,"
-                                + " so real clients would send it to all possible neighbours. Quantized and RandomK need no earlier ones.");
-    }
-
-    /** Says what the simulator gives clients for free where a fault makes them miss some messages. */
-    Optional<String> note() {
-        if (uncountedCopies().isPresent()) return Optional.empty();
-        return missing(Condition.DROPS, Condition.CHURN, Condition.PARTITIONS)
-                .map(fault ->
-                        "With " + fault + ", " + call() + " lets clients catch up for free on the messages that they"
-                                + " have missed; on a real network, these would have to be sent again.");
     }
 
     /** On a complete graph, users expect all clients to get the same mean of their gradients. */
@@ -62,17 +42,6 @@ record CompressionWarnings(Setup setup, ObservedRun run) {
         return Optional.of("With " + call()
                 + ", each client's mean of shares keeps its own compression error, so the means differ;"
                 + " with allReduce(true), all get the mean of the compressed messages.");
-    }
-
-    /** The first call that makes clients miss messages on which later ones build. */
-    private Optional<String> missing(Condition... causes) {
-        if (!setup.channel().remembers()
-                || setup.served()
-                || !run.usage().any(message -> message.mixed() && message.compressed())) return Optional.empty();
-        return Stream.of(causes)
-                .map(new ConditionCalls(setup, run)::call)
-                .filter(Objects::nonNull)
-                .findFirst();
     }
 
     private String call() {

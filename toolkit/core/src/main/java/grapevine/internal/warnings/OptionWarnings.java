@@ -71,7 +71,6 @@ public final class OptionWarnings {
             DelayWarning.of(setup, run).ifPresent(all::add);
             all.addAll(new VoidedGuarantees(setup, run).warnings());
             all.addAll(new DefenceWarnings(setup, run).warnings());
-            all.addAll(new ReferenceNotes(setup, run.usage()).warnings());
         }
         singleStep(setup).ifPresent(all::add);
         lateStart(setup).ifPresent(all::add);
@@ -81,20 +80,17 @@ public final class OptionWarnings {
         return all;
     }
 
-    /** The warnings and notes of one experiment, and what is needed to check it against those that it is compared with. */
-    public record Findings(List<String> warnings, List<String> notes, Optional<AttackTarget> target) {}
+    /** The warnings and notes of one experiment. */
+    public record Findings(List<String> warnings, List<String> notes) {}
 
-    /** Notes and the attack's target wait for the end of a call, since the first rounds may mislead. */
+    /** Notes wait for the end of a call, since the first rounds may mislead. */
     public static Findings find(Setup setup, ObservedRun run) {
-        if (!run.usage().complete()) return new Findings(of(setup, run), List.of(), Optional.empty());
+        if (!run.usage().complete()) return new Findings(of(setup, run), List.of());
         List<String> warnings = new ArrayList<>(of(setup, run)),
-                notes = new ArrayList<>(new ReferenceNotes(setup, run.usage()).notes());
-        Optional<AttackTarget> target = AttackTarget.of(setup, run);
-        target.flatMap(forged -> forged.unmet(setup)).ifPresent(warnings::add);
-        target.flatMap(forged -> forged.note(setup)).ifPresent(notes::add);
-        new CompressionWarnings(setup, run).note().ifPresent(notes::add);
+                notes = new ArrayList<>(UsageNotes.of(setup, run.usage()));
+
         new CompressionWarnings(setup, run).ownErrors().ifPresent(notes::add);
-        new VoidedGuarantees(setup, run).note().ifPresent(notes::add);
+
         new VoidedGuarantees(setup, run).weightedLosses().ifPresent(notes::add);
         sizeCountsTwice(setup).ifPresent(notes::add);
         optimizerBeforeMean(setup).ifPresent(notes::add);
@@ -104,7 +100,7 @@ public final class OptionWarnings {
         shuffledIndices(setup).ifPresent(notes::add);
         ignoredClients(setup).ifPresent(notes::add);
         rawPhotos(setup).ifPresent(notes::add);
-        return new Findings(warnings, notes, target);
+        return new Findings(warnings, notes);
     }
 
     /** That is a fault in FedAvg, but it is what control variates need. */
@@ -246,7 +242,7 @@ public final class OptionWarnings {
                             },
                             usage));
         } catch (RuntimeException refused) {
-            return new Findings(List.of(), List.of(), Optional.empty()); // the run itself reports why it cannot start
+            return new Findings(List.of(), List.of()); // the run itself reports why it cannot start
         } finally {
             if (loop[0] != null) loop[0].close();
         }

@@ -93,31 +93,18 @@ record VoidedGuarantees(Setup setup, ObservedRun run) {
                     .filter(warning -> !setup.algorithm().stepsItself() && sendsOnlyShares());
         String goal = "keep the sum of its shares";
         return voided(goal, Condition.DROPS, Condition.CRASHES, Condition.DEFENCE, Condition.DUPLICATES)
-                .filter(warning -> run.usage().any(this::needsSum))
+                .filter(warning -> run.usage().any(message -> message.shares() && !repaired(message)))
+                .or(() -> voided(goal, Condition.CRASHES, Condition.DEFENCE, Condition.DUPLICATES)
+                        .filter(warning -> onlyAverages() && run.usage().any(Sent::shares)))
                 .or(() -> voided(goal, Condition.DEFENCE, Condition.DUPLICATES)
                         .filter(warning -> run.usage().any(Sent::shares)));
     }
 
-    /** In a mix, a counter makes up for missing shares. That moves the mean a little, which training forgets. */
-    private boolean needsSum(Sent message) {
-        return message.shares() && (onlyAverages() || !repaired(message));
-    }
-
+    /** In a mix, a dropped share with a counter is sent again, and training forgets one that a crash takes away. */
     private boolean repaired(Sent message) {
         return message.mixed()
                 && CompressionWarnings.sumsModels(message)
                 && setup.channel().delay() == 0;
-    }
-
-    /** Says that the simulator keeps the counter of push-sum from draining, unless the run has warned of the drops. */
-    Optional<String> note() {
-        return Optional.ofNullable(new ConditionCalls(setup, run).call(Condition.DROPS))
-                .filter(drops -> run.usage().any(this::repaired))
-                .filter(drops ->
-                        voided().filter(warning -> warning.contains(drops)).isEmpty())
-                .map(drops ->
-                        "With " + drops + ", the clients of " + algorithm() + " are told the counter of each share"
-                                + " that they have missed; real clients would have to estimate it.");
     }
 
     /** Other rules whose columns do not sum to 1 are chosen for just that effect. */

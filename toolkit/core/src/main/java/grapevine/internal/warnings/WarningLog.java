@@ -1,7 +1,6 @@
 package grapevine.internal.warnings;
 
 import grapevine.base.internal.UserNotes;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -11,8 +10,6 @@ import java.util.function.Consumer;
 public final class WarningLog {
     private final Consumer<String> lines, notes;
     private final Set<String> known = new HashSet<>();
-    private final List<AttackTarget> targets = new ArrayList<>();
-    private boolean comparedAttacks;
 
     /** Prints warnings to {@code System.err}, and notes as {@link UserNotes} does. */
     public WarningLog() {
@@ -44,14 +41,9 @@ public final class WarningLog {
         if (known.add(note)) notes.accept(note);
     }
 
-    /** Prints what is new, and checks the run's attack against those of the others. */
+    /** Prints what is new. */
     public synchronized void print(OptionWarnings.Findings findings) {
         print(findings.warnings());
         findings.notes().forEach(this::note);
-        findings.target().filter(target -> !targets.contains(target)).ifPresent(targets::add);
-        if (comparedAttacks) return;
-        List<String> different = AttackTarget.warning(targets).toList();
-        comparedAttacks = !different.isEmpty();
-        print(different);
     }
 }

@@ -17,10 +17,7 @@ import java.util.function.Predicate;
  * @param weighted whether anything has depended on the mixing weights
  * @param everyRound whether it has sent in all rounds
  * @param perRound the most messages of one exchange
- * @param sendsModels false if attackers have got only updates to forge
- * @param guesses what undeclared messages were taken for
- * @param doubts where the last exchange, which it has declared as a reference, may not be what the run takes for it
- * @param ignoresSteps whether no client has used the experiment's local steps
+ *  @param ignoresSteps whether no client has used the experiment's local steps
  * @param ignoresOptions whether no client has computed the gradients on which the training options act
  * @param ignoresServer whether it is written client by client, and its server has changed a model that nothing reads
  * @param unread the messages that no receiver has read in any round, in words
@@ -35,26 +32,11 @@ public record AlgorithmUsage(
         boolean weighted,
         boolean everyRound,
         int perRound,
-        boolean sendsModels,
-        List<Guessed> guesses,
-        List<Doubt> doubts,
         @Added("false") boolean ignoresSteps,
         @Added("false") boolean ignoresOptions,
         @Added("false") boolean ignoresServer,
         @Added("[]") List<String> unread,
         @Added("[]") List<String> assumptions) {
-
-    /** A use of a model for which the beginning of the round need not be the last exchange. */
-    public enum Doubt {
-        /** The model is sent in pieces, or together with other numbers. */
-        PIECE,
-        /** It is not sent in every round. */
-        RARE,
-        /** It is sent more than once in a step. */
-        REPEATED,
-        /** It is trained after it was mixed. */
-        STEPS_AFTER
-    }
 
     /**
      * One message.
@@ -80,20 +62,10 @@ public record AlgorithmUsage(
         }
     }
 
-    /**
-     * A part of a message whose sender has not said what it is relative to.
-     *
-     * @param part in words
-     * @param model whether it was last taken for a model
-     * @param varies whether it was taken for a model at one time, and for none at another
-     */
-    public record Guessed(String part, boolean model, boolean varies) {}
-
     /** What is known of an algorithm before its first round. */
     public static AlgorithmUsage unknown(boolean silent) {
         return new AlgorithmUsage(
-                List.of(), false, silent, false, false, true, 0, true, List.of(), List.of(), false, false, false,
-                List.of(), List.of());
+                List.of(), false, silent, false, false, true, 0, false, false, false, List.of(), List.of());
     }
 
     /** What is known in the middle of a call, whose later rounds may use more. */

@@ -47,13 +47,13 @@ final class FrozenUpdates {
         long before = count(ClientMemory.NOBODY);
         if (before + numbers == 0) return;
         server.open(() -> {
-            List<Integer> behind = server.participants().stream()
+            List<Integer> behind = server.present().stream()
                     .filter(client -> count(client) < before)
                     .toList();
             if (!behind.isEmpty()) catchUp(behind, before);
             NDArray all = server.manager().create(new double[] {(double) (before + numbers)});
             server.round.memory().put(key(ClientMemory.NOBODY), all);
-            for (int client : server.participants()) server.round.memory().put(key(client), all);
+            for (int client : server.present()) server.round.memory().put(key(client), all);
         });
         numbers = 0;
     }

@@ -71,15 +71,16 @@ record LearnerView(
         return arrays.lend(
                 packed,
                 new Shape(packed.size()),
-                new PhaseArrays.WeightsOf(columns, model, reference, state.hasReceived));
+                new PhaseArrays.WeightsOf(columns, model, reference, state.hasReceived(columns)));
     }
 
     @Override
     public void set(NDArray weights) {
         PhaseArrays arrays = party.outsideLoss("set(weights)");
         NDArray packed = packed("set(weights)", weights);
-        Optional<PhaseArrays.Origin> origin =
-                state.hasReceived ? arrays.origin(weights, PhaseArrays.Origin.class) : arrays.originOfNumbers(weights);
+        Optional<PhaseArrays.Origin> origin = state.hasReceived()
+                ? arrays.origin(weights, PhaseArrays.Origin.class)
+                : arrays.originOfNumbers(weights);
         Optional<PhaseArrays.Received> received =
                 origin.filter(PhaseArrays.Received.class::isInstance).map(PhaseArrays.Received.class::cast);
         state.replace(columns, packed, received.isPresent());
@@ -124,7 +125,7 @@ record LearnerView(
 
     private Learner on(ModelPart part) {
         requireAlone("a part");
-        party.sources.named(state, part);
+
         return new LearnerView(party, state, part, options, optimizerName, again, partners);
     }
 
@@ -232,16 +233,12 @@ record LearnerView(
     @Override
     public Learner at(NDArray weights) {
         NDArray packed = packed("at(weights)", weights);
-        if (party.sources.noted()
-                && party.plan.served()
-                && party.inLoss.isEmpty()
-                && party.arrays()
-                        .originOfNumbers(weights)
-                        .filter(PhaseArrays.Received.class::isInstance)
-                        .isPresent()) party.sources.received(packed);
+        boolean received = party.inLoss.isEmpty()
+                && party.arrays().origin(weights, PhaseArrays.Received.class).isPresent();
         if (party.inLoss.isPresent() && !LazyCopy.isUnused(weights))
             packed = weights.reshape(1, -1).mul(1).toType(packed.getDataType(), false);
         NetworkState copy = state.temporary(columns.unpack(packed, model()));
+        if (received) copy.receive(columns);
         party.guard.copies(state, copy);
         return new LearnerView(party, copy, columns, options, optimizerName, again, partners);
     }

@@ -7,6 +7,10 @@ import ai.djl.ndarray.NDList;
 import grapevine.core.MessageKind;
 import grapevine.core.Messages.Message;
 import grapevine.core.Quoted;
+import grapevine.core.internal.MixedArchitectures;
+import grapevine.core.internal.networks.ModelPart;
+import grapevine.machine.Windows;
+import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.cost.Overlap;
 import grapevine.simulation.internal.cost.Transfer;
 import grapevine.simulation.internal.local.ClientMemory;
@@ -14,6 +18,7 @@ import grapevine.simulation.internal.local.LocalStep;
 import grapevine.simulation.internal.local.SharedWeights;
 import grapevine.simulation.internal.network.DeclaredEnvelopes;
 import grapevine.simulation.internal.network.Exchange;
+import grapevine.simulation.internal.network.MessageMeanings;
 import grapevine.simulation.internal.network.MessageRules;
 import grapevine.simulation.internal.network.MessageSpec;
 import grapevine.simulation.internal.network.Network;
@@ -27,7 +32,6 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -39,11 +43,11 @@ import java.util.stream.Stream;
 /** Collects the messages of each phase by their names, hands them to the pipeline, and keeps the inboxes of one round. */
 final class MessageRouter {
     final boolean simulated, hasServer;
-    final boolean findsModels; // among the undeclared arrays
     final ClientRun run;
     private final RunPlan plan;
     final LocalStep step;
     final Network network;
+    final MessageMeanings meanings;
     private final RouteMarks marks;
     private final Map<Address, DeliveredMessages> delivered = new HashMap<>();
     private final Map<Address, Integer> uses = new HashMap<>();
@@ -54,6 +58,12 @@ final class MessageRouter {
     private final Map<String, List<Overlap.Window>> travelling =
             new HashMap<>(); // the calls behind the clients' inboxes
     Optional<BufferedAnswers> earlier = Optional.empty(); // under a buffer
+    private final Map<ModelPart, Boolean> common = new HashMap<>();
+    private final Map<String, PipelineCall> averages =
+            new HashMap<>(); // between clients, until a client reads single ones
+    Optional<NDArray> models = Optional.empty(); // of all clients before the round
+    boolean serverStarved,
+            serverChanged; // whether it has found no upload to go on with, and whether its model has changed
     private int position;
     private boolean clientsHaveRun, answered, averagedByServer;
 
@@ -68,7 +78,7 @@ final class MessageRouter {
         plan = run.plan;
         hasServer = plan.hasOwnServer() || plan.clients() == 1;
         marks = new RouteMarks(step);
-        findsModels = network instanceof Exchange exchange && exchange.tellsModelsApart();
+        meanings = new MessageMeanings(plan, network);
     }
 
     int row(int client) {
@@ -92,12 +102,40 @@ final class MessageRouter {
         return clientsHaveRun;
     }
 
-    /** Whether any upload that counts has arrived in this round. */
-    boolean reachedServer() {
-        return delivered.entrySet().stream()
-                .anyMatch(one -> one.getKey().server
-                        && one.getValue().inbox().apply(Message.SERVER).stream()
-                                .anyMatch(upload -> upload.weight() > 0));
+    /** Whether all clients began the round with the same weights in a part of their models, which are then the server's. */
+    boolean heldByAll(ModelPart part) {
+        return !MixedArchitectures.in(plan.task())
+                && common.computeIfAbsent(part, first -> models.filter(X -> Windows.equalRows(X)
+                                || (!part.isWhole() && Windows.equalRows(part.pack(Rows.view(X, step.scope)))))
+                        .isPresent());
+    }
+
+    /** The part of the server's model of which clients have uploaded their versions under a name, if they have. */
+    Optional<ModelPart> uploadedPart(String name) {
+        return delivered.getOrDefault(new Address(name, true), DeliveredMessages.NONE).sent().values().stream()
+                .flatMap(own -> own.values().stream())
+                .findFirst()
+                .flatMap(one -> one.weights.get(0))
+                .filter(of -> of.model() && heldByAll(of.part()))
+                .map(PhaseArrays.WeightsOf::part);
+    }
+
+    /** A client reads the single messages with a name, and not their mean. */
+    synchronized void readsEach(String name) {
+        Optional.ofNullable(averages.remove(name)).ifPresent(call -> call.describe(MessageMeanings.Use.READ));
+    }
+
+    /** Whether a client's upload with a name has arrived, which the server acknowledges. */
+    synchronized boolean arrived(String name, int client) {
+        DeliveredMessages uploads = delivered.getOrDefault(new Address(name, true), DeliveredMessages.NONE);
+        require(
+                wasUploaded(name)
+                        && (!plan.hasOwnServer() || !uploads.sentBy(client).isEmpty()),
+                "arrived(name) needs the name of its upload from an earlier phase of this round, got \""
+                        + Quoted.of(String.valueOf(name)) + '"');
+        if (plan.channel().drop() > 0 && plan.hasOwnServer())
+            network.traffic().ifPresent(traffic -> traffic.acknowledge(uploadCalls.get(name)));
+        return uploads.inbox().apply(Message.SERVER).stream().anyMatch(one -> one.sender() == client);
     }
 
     /** Whether clients have sent to their neighbours through a server. */
@@ -114,6 +152,7 @@ final class MessageRouter {
                     byName.computeIfAbsent(name, first -> new TreeMap<>()).put(client.id, own));
             client.outbox.clear();
         }
+        if (!byName.isEmpty()) network.beginPhase();
         Map<Integer, Integer> setOut = new HashMap<>(); // the progress of each client at the calls that travel together
         int[] first = {calls()};
         byName.forEach((name, sent) -> {
@@ -135,7 +174,7 @@ final class MessageRouter {
             Address address = new Address(name, call.toServer());
             MessageSpec spec = MessageSpec.UNDECLARED.named(nextUse(address)).at(position++);
             if (call.toServer()) {
-                call.findModels(spec, findsModels);
+                call.describe(MessageMeanings.Use.READ);
                 arrive(address, call.upload(spec));
                 uploadCalls.put(name, calls() - 1);
             } else arrive(address, betweenClients(call, spec, clients));
@@ -193,18 +232,24 @@ final class MessageRouter {
     }
 
     private DeliveredMessages betweenClients(PipelineCall call, MessageSpec spec, List<RoundClient> clients) {
-        boolean alike = call.isAlike(clients.size());
+        boolean alike = call.isAlike(clients);
         averagedByServer = plan.served();
         require(
                 alike || !averagedByServer,
                 "sendToNeighbors through a server needs arrays of the same shapes from all participants, got others as \""
                         + Quoted.of(spec.name()) + "\"; use sendToServer and all.server");
-        call.findModels(spec, findsModels);
-        if (marks.choose(spec.name(), alike, call.kinds()) == RouteMarks.Route.MATRIX) return call.mix(spec);
+        boolean wereRows = marks.wereRows(spec.name());
+        RouteMarks.Route route = marks.choose(spec.name(), alike, call.kinds());
+        call.describe(route == RouteMarks.Route.MATRIX ? MessageMeanings.Use.AVERAGED : MessageMeanings.Use.READ);
+        if (route == RouteMarks.Route.MATRIX) {
+            if (!call.shapes().stream().allMatch(shape -> meanings.isNumber(shape.size()))) meanings.averaged();
+            averages.put(call.name(), call);
+            return call.mix(spec);
+        }
         if (run.localColumns.any())
             throw plan.localLayersRefusal(
                     "lets all clients send to all their neighbours", "sends other messages", false);
-        return call.send(spec.of(call.kinds().toArray(MessageKind[]::new)), this::neighbors);
+        return call.send(spec.of(call.completedKinds().toArray(MessageKind[]::new)), wereRows);
     }
 
     /** Sends each participant all that the server has left for it in a phase, as one message, and returns the weights that each gets. */
@@ -226,6 +271,7 @@ final class MessageRouter {
                     "the same first messages for all clients",
                     "sendTo(client, name, parts)",
                     "call sendToClients");
+            byReceiver.values().forEach(one -> one.describe(meanings, MessageMeanings.Use.ANSWER));
             Map<Integer, IntFunction<List<Message>>> own = new HashMap<>();
             byReceiver.forEach(
                     (receiver, one) -> own.put(receiver, asReceived(name, answers.encoded(one), participants)));
@@ -248,7 +294,13 @@ final class MessageRouter {
             inboxes.forEach(inbox -> inbox.apply(client).forEach(one -> parts.addAll(one.parts())));
             if (!parts.isEmpty())
                 drafts.add(new DeclaredEnvelopes.Draft(
-                        row(client), row(client), parts, part -> Optional.empty(), Map.of(), answers.bytes(client)));
+                        row(client),
+                        row(client),
+                        parts,
+                        part -> Optional.empty(),
+                        part -> false,
+                        Map.of(),
+                        answers.bytes(client)));
         }
         String name = Stream.concat(weights.stream().map(shared -> "model"), outbox.keySet().stream())
                 .collect(Collectors.joining(", "));
@@ -307,28 +359,18 @@ final class MessageRouter {
         if (late.isEmpty()) return DeliveredMessages.NONE;
         MessageSpec spec =
                 MessageSpec.UNDECLARED.named(nextUse(address)).of(late.get().toArray(MessageKind[]::new));
-        DeliveredMessages due = new PipelineCall(this, Map.of()).send(spec, this::neighbors);
+        DeliveredMessages due = new PipelineCall(this, Map.of()).send(spec, false);
         delivered.put(address, due);
         readBy.put(address, true);
         return due;
     }
 
-    /** The server's last message with a name, as a client has got it. */
-    NDList answer(String name, int client) {
-        return Objects.requireNonNull(delivered.get(new Address(name, false)))
-                .inbox()
-                .apply(client)
-                .get(0)
-                .parts();
-    }
-
     /** A client's upload, or else its message to all neighbours, after compression. */
     synchronized Optional<NDList> uploaded(String name, int client) {
-        if (plan.channel().remembers())
-            network.usage()
-                    .assumed(
-                            "reads uploaded(name), which includes the compression's error feedback. If it feeds the error"
-                                    + " back too, that counts twice; new TopK(fraction).feedback(false) has none");
+        require(
+                !plan.channel().remembers(),
+                "uploaded(name) needs a compression without error feedback of its own, got "
+                        + plan.channel().compress() + "; new TopK(fraction).feedback(false) has none");
         return Optional.ofNullable(encoded.get(new Address(name, wasUploaded(name))))
                 .flatMap(all -> all.apply(client))
                 .map(run::withLocalZeros);
@@ -337,6 +379,10 @@ final class MessageRouter {
     /** Whether a client has sent the server this message in this round, even if it was lost. */
     boolean wasUploaded(String name) {
         return uploadCalls.containsKey(name);
+    }
+
+    boolean hasUploads() {
+        return !uploadCalls.isEmpty();
     }
 
     /**

@@ -15,7 +15,7 @@ final class NetworkState {
     final BatchCursor cursor;
     final OptimizerSlots optimizers;
     final NDManager manager;
-    boolean changed, hasReceived; // in this round
+    boolean changed; // in this round
     boolean closed; // see PrivacyGuard; only for a temporary one
     Optional<NDList> leaves = Optional.empty(); // its parameters while a loss is differentiated
     Optional<NDArray> mix = Optional.empty(); // the array of which the weights are the client's row
@@ -24,6 +24,7 @@ final class NetworkState {
     private final Optional<NetworkState> original;
 
     private NDArray weights, reference;
+    private Optional<ModelPart> received = Optional.empty(); // in this round
 
     NetworkState(RoundScope round, int owner, String name, NetworkType type, NDArray start) {
         this(round, owner, name, type, start, Optional.empty());
@@ -72,23 +73,38 @@ final class NetworkState {
     /**
      * Takes over new weights for a part, shape (1, p).
      *
-     * @param received whether they come from a message, so that later ones are relative to them
+     * @param fromMessage whether they come from a message, so that later ones are relative to them
      */
-    void replace(ModelPart part, NDArray packed, boolean received) {
+    void replace(ModelPart part, NDArray packed, boolean fromMessage) {
         NDArray before = weights;
         boolean needed = before == reference; // by messages
         weights = with(before, part, packed);
-        if (received) reference = needed || part.isWhole() ? weights : with(reference, part, packed);
+        if (fromMessage) reference = needed || part.isWhole() ? weights : with(reference, part, packed);
         if (!needed) before.close();
         changed = true;
-        hasReceived |= received;
+        if (fromMessage) receive(part);
         mix = Optional.empty();
     }
 
     /** Makes a part relative to what another network has received, shape (1, p), since it has copied that one. */
     void referTo(ModelPart part, NDArray packed) {
         reference = with(reference, part, packed);
-        hasReceived = true;
+        receive(part);
+    }
+
+    /** The reference of a part has come from a message. */
+    void receive(ModelPart part) {
+        received = Optional.of(received.map(part::union).orElse(part));
+    }
+
+    boolean hasReceived() {
+        return received.isPresent();
+    }
+
+    /** Whether all of a part has come from a message in this round. */
+    boolean hasReceived(ModelPart part) {
+        return received.filter(some -> some.isWhole() || !part.overlaps(some.rest()))
+                .isPresent();
     }
 
     private NDArray with(NDArray model, ModelPart part, NDArray packed) {

@@ -4,28 +4,33 @@ import static grapevine.core.Records.require;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
-import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import grapevine.core.Compression;
 import grapevine.core.Layout;
 import grapevine.core.MessageKind;
 import grapevine.core.Quoted;
 import grapevine.core.SentMessage;
+import grapevine.core.internal.MixedArchitectures;
 import grapevine.core.internal.networks.ModelPart;
 import grapevine.machine.internal.fusion.LazyCopy;
+import grapevine.simulation.internal.local.ClientMemory;
+import grapevine.simulation.internal.network.Envelope;
 import grapevine.simulation.internal.network.MessageLayouts;
+import grapevine.simulation.internal.network.MessageMeanings;
 import grapevine.simulation.internal.network.MessageSpec;
 import grapevine.simulation.internal.network.UsageRecorder;
 import grapevine.simulation.internal.plan.LocalColumns;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** A message between the call that sends it and the end of its phase. */
 final class OutgoingMessage implements SentMessage {
@@ -37,12 +42,11 @@ final class OutgoingMessage implements SentMessage {
     final int progress; // the gradients that its sender had computed in this round
     final NDList parts = new NDList();
     final List<Optional<PhaseArrays.WeightsOf>> weights = new ArrayList<>(); // for each part that holds a network's
-    final List<ModelSources.Held> networks; // of the sender, if a part has to be judged
     boolean exact; // whether the compression of a server's answers leaves it out
     private final PhaseArrays phase;
+    private final BitSet gradients = new BitSet(); // the parts that are one
     private final Map<Integer, NDArray> references = new HashMap<>(); // by part
     private List<Layout> layouts = List.of(); // as declared, of the first parts
-    private boolean guessed;
     private List<MessageKind> kinds = List.of();
 
     OutgoingMessage(RoundParty sender, String call, int receiver, String name, NDArray... given) {
@@ -53,21 +57,17 @@ final class OutgoingMessage implements SentMessage {
         phase = sender.outsideLoss(call);
         sender.round.router(call);
         require(given != null, call + " needs arrays, got null");
-        for (NDArray part : given.length == 0 ? new NDArray[] {signal()} : given) {
+        for (NDArray part : given.length == 0 ? new NDArray[] {Envelope.signal(phase.manager)} : given) {
             parts.add(LazyCopy.constant(PhaseArrays.given(call, part), part.getShape(), sender.round.manager()));
+            gradients.set(weights.size(), phase.isGradient(part));
             weights.add(phase.origin(part, PhaseArrays.WeightsOf.class));
         }
         if (given.length == 0) kinds = List.of(MessageKind.COUNTER);
-        networks = sender.sources.noted() && weights.contains(Optional.empty()) ? sender.held() : List.of();
+
         if (columns().any()
                 && !parts.stream().allMatch(part -> part.getShape()
                         .equals(new Shape(sender.plan.task().layout().size()))))
             throw sender.plan.localLayersRefusal("sends only arrays of the shape of the model", "sends others", false);
-    }
-
-    /** The one byte that stands for a message without arrays. MXNet's {@code ones} lacks this type. */
-    private NDArray signal() {
-        return phase.manager.create(ByteBuffer.wrap(new byte[] {1}), new Shape(1), DataType.INT8);
     }
 
     private LocalColumns columns() {
@@ -92,6 +92,21 @@ final class OutgoingMessage implements SentMessage {
                 all.size() == 1 || all.size() == parts.size(),
                 "as(kinds) needs one kind, or one for each of " + parts.size() + " parts, got " + all);
         kinds = all.size() == 1 ? Collections.nCopies(parts.size(), all.get(0)) : all;
+        for (int part = 0; part < parts.size() && !MixedArchitectures.in(sender.plan.task()); part++) {
+            NetworkState model = sender.modelState();
+            if (kinds.get(part) == MessageKind.MODEL
+                    && weights.get(part).isEmpty()
+                    && !gradients.get(part)
+                    && parts.get(part).size() == model.type.size()
+                    && sender.id != ClientMemory.NOBODY)
+                weights.set(
+                        part,
+                        Optional.of(new PhaseArrays.WeightsOf(
+                                model.type.parameters(),
+                                true,
+                                model.reference(),
+                                model.hasReceived(model.type.parameters()))));
+        }
         return this;
     }
 
@@ -133,17 +148,20 @@ final class OutgoingMessage implements SentMessage {
     }
 
     /** The tensors of each part, if a compression asks for them. With local layers, all parts are the shared ones. */
-    Map<Integer, Layout> layouts(Compression compression, UsageRecorder usage) {
+    Map<Integer, Layout> layouts(Compression compression) {
         if (!MessageLayouts.areRead(compression) || columns().any()) return Map.of();
         Map<Integer, Layout> found = new HashMap<>();
         for (int part = 0; part < parts.size(); part++) {
             NDArray A = parts.get(part);
             Optional<Layout> known = layoutOf(part);
-            boolean counter = !kinds.isEmpty() && kinds.get(part) == MessageKind.COUNTER;
-            if (known.isEmpty() && A.size() > 1 && A.getDataType().isFloating() && !counter)
-                usage.assumed(
-                        "does not say which tensors " + UsageRecorder.words(name)
-                                + " holds, so its compression got one vector. layout(part.layout()) on the message declares them, and layout(Layout.flat(size)) that there are none");
+            require(
+                    known.isPresent()
+                            || A.size() <= 1
+                            || !A.getDataType().isFloating()
+                            || kind(part) == MessageKind.COUNTER
+                            || kind(part) == MessageKind.VALUES,
+                    compression.getClass().getSimpleName() + " needs the tensors of " + UsageRecorder.words(name)
+                            + ", got one vector; declare .layout(part.layout()), or .layout(Layout.flat(size)) if it has none");
             found.put(part, known.orElseGet(() -> Layout.flat((int) A.size())));
         }
         return found;
@@ -175,29 +193,50 @@ final class OutgoingMessage implements SentMessage {
     }
 
     /** Whether neither its origin, its kind, its type nor the sender says what a part is relative to. */
-    boolean isUndeclared(int part) {
-        return part < parts.size()
-                && !hasReference(part)
-                && MessageSpec.UNDECLARED
-                        .of(kinds.toArray(MessageKind[]::new))
-                        .reference(part, parts.get(part))
-                        .isEmpty();
+    private MessageKind kind(int part) {
+        return kinds.isEmpty() ? MessageKind.MODEL : kinds.get(part);
     }
 
-    /** Treats an undeclared part like the result of {@code weights()}. */
-    void takeForWeights(int part, PhaseArrays.WeightsOf origin) {
-        weights.set(part, Optional.of(origin));
-        guessed = true;
+    /** The declared kinds. Without any, weights are models, and what is sent beside them is plain values. */
+    List<MessageKind> completedKinds() {
+        if (!kinds.isEmpty() || weights.stream().noneMatch(Optional::isPresent)) return kinds;
+        return IntStream.range(0, parts.size())
+                .mapToObj(part -> hasReference(part) ? MessageKind.MODEL : MessageKind.VALUES)
+                .toList();
     }
 
-    /** Makes an undeclared part relative to an array of the shape (1, p). */
-    void takeForModel(int part, NDArray reference) {
-        references.put(part, LazyCopy.copy(reference, reference.getShape(), sender.round.manager()));
+    /** Whether a part holds weights or a sum of them, by its origin or by the declaration. */
+    boolean holdsModel(int part) {
+        if (!parts.get(part).getDataType().isFloating() || references.containsKey(part)) return false;
+        if (kind(part) == MessageKind.SHARES) return kinds.contains(MessageKind.COUNTER) && receiver != TO_SERVER;
+        return kind(part) == MessageKind.MODEL
+                && (weights.get(part).isPresent() || (!kinds.isEmpty() && !gradients.get(part)));
     }
 
-    /** Whether a part is known as weights only by its numbers. */
-    boolean hasGuessedWeights() {
-        return guessed;
+    /** Notes what its arrays are, and what is left open about them. */
+    void describe(MessageMeanings meanings, MessageMeanings.Use use) {
+        for (int part = 0; part < parts.size() && !exact; part++) {
+            NDArray A = parts.get(part);
+            if (!A.getDataType().isFloating()
+                    || A.isEmpty()
+                    || meanings.isNumber(A.size())
+                    || (kind(part) != MessageKind.MODEL && kind(part) != MessageKind.SHARES)) continue;
+            boolean known = !kinds.isEmpty() || hasReference(part);
+            if (use != MessageMeanings.Use.ANSWER && (known || gradients.get(part)))
+                meanings.sent(holdsModel(part) || (kind(part) == MessageKind.MODEL && hasReference(part)));
+            if (!known)
+                meanings.unclear(
+                        UsageRecorder.words(name),
+                        use,
+                        gradients.get(part) ? MessageMeanings.Lack.KIND : MessageMeanings.Lack.MEANING,
+                        Optional.empty());
+        }
+    }
+
+    /** Whether another message has the same arrays, with the same declarations. */
+    boolean isSameAs(OutgoingMessage other) {
+        return other == this
+                || (kinds.equals(other.kinds) && parts.equals(other.parts) && references.equals(other.references));
     }
 
     /** Whether a part is its sender's whole model, with no reference of the algorithm's choice. */
@@ -212,9 +251,15 @@ final class OutgoingMessage implements SentMessage {
         return references.containsKey(part);
     }
 
+    boolean isGradient(int part) {
+        return gradients.get(part);
+    }
+
     boolean hasReference(int part) {
-        boolean exempt =
-                !kinds.isEmpty() && (kinds.get(part) == MessageKind.COUNTER || kinds.get(part) == MessageKind.POSITIVE);
+        boolean exempt = !kinds.isEmpty()
+                && (kinds.get(part) == MessageKind.COUNTER
+                        || kinds.get(part) == MessageKind.POSITIVE
+                        || kinds.get(part) == MessageKind.VALUES);
         return !exempt
                 && parts.get(part).getDataType().isFloating()
                 && (references.containsKey(part) || weights.get(part).isPresent());
@@ -229,10 +274,29 @@ final class OutgoingMessage implements SentMessage {
                 .map(columns()::shared);
     }
 
-    /** What stands for a part of a client that sits out. In the first round, a compressor's copy of it starts there. */
-    NDArray ofAbsent(int part) {
+    /** The same if a server has it too: it has sent these weights, or all clients hold them. */
+    Optional<NDArray> referenceAtServer(int part, Predicate<ModelPart> heldByAll) {
+        boolean known = references.containsKey(part)
+                || weights.get(part)
+                        .filter(of -> of.received() || (of.model() && heldByAll.test(of.part())))
+                        .isPresent();
+        return known ? reference(part) : Optional.empty();
+    }
+
+    /** The columns of a row, shape (1, d), that a part holds of its sender's model, without local layers. */
+    Optional<NDArray> columnsOf(int part, NDArray row) {
+        return weights.get(part).filter(of -> of.model() && holdsModel(part)).map(of -> columns()
+                .shared(of.part().pack(row)));
+    }
+
+    /** What stands for a part of a client that sends nothing. It reaches nobody. */
+    NDArray ofSilent(int part, Optional<RoundClient> client) {
         return weights.get(part)
-                .map(of -> of.part().pack(of.reference()).reshape(-1))
+                .map(of -> of.part()
+                        .pack(client.filter(any -> of.model() && !MixedArchitectures.in(sender.plan.task()))
+                                .map(RoundClient::weights)
+                                .orElse(of.reference()))
+                        .reshape(-1))
                 .orElseGet(parts.get(part)::zerosLike);
     }
 

@@ -4,6 +4,7 @@ import static grapevine.core.Records.require;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
+import grapevine.channel.Channel;
 import grapevine.core.Inbox;
 import grapevine.core.MessageKind;
 import grapevine.core.Messages.Message;
@@ -23,6 +24,17 @@ import java.util.function.Predicate;
 /** One party's view of the messages with a name. */
 record PartyInbox(RoundParty party, String name, DeliveredMessages delivered) implements Inbox {
     private static final PhaseArrays.Received RECEIVED = new PhaseArrays.Received(Optional.empty());
+
+    /** Ends the phase of a party that cannot go on without a message. */
+    static final class NothingArrivedException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+        final String inbox;
+
+        NothingArrivedException(String inbox) {
+            super("nothing has arrived, so the phase ends");
+            this.inbox = inbox;
+        }
+    }
 
     private List<Message> arrived() {
         party.arrays();
@@ -51,6 +63,7 @@ record PartyInbox(RoundParty party, String name, DeliveredMessages delivered) im
                     "consensus(operator) needs an algorithm that merges by weightedMean(), got one that reads each message of "
                             + this + "; leave out the defence, or send numbers that need none as(MessageKind.COUNTER)");
         if (atServer() && !counters) party.round.router("inbox(name)").readOneByOne(name);
+        if (!atServer()) party.round.router("inbox(name)").readsEach(name);
         return single().stream().map(this::lent).iterator();
     }
 
@@ -117,6 +130,7 @@ record PartyInbox(RoundParty party, String name, DeliveredMessages delivered) im
     @Override
     public NDList values() {
         List<Message> all = stream().toList();
+        if (all.isEmpty() && party.round.router("inbox(name)").serverStarved) throw new NothingArrivedException(name);
         if (all.size() != 1)
             throw refusal(
                     "one message for value()",
@@ -145,6 +159,11 @@ record PartyInbox(RoundParty party, String name, DeliveredMessages delivered) im
     @Override
     public NDArray weightedMean(NDArray own) {
         PhaseArrays.given("weightedMean(own)", own);
+        Channel channel = party.plan.channel();
+        if (isMixed()
+                && (channel.delay() > 0 || channel.compress() != null)
+                && delivered.sentBy(party.id).iterator().next().parts.equals(new NDList(own)))
+            return weightedMean(); // whose rules need the client's own message
         return weighsNothing(single())
                 ? own
                 : only(
@@ -154,7 +173,7 @@ record PartyInbox(RoundParty party, String name, DeliveredMessages delivered) im
 
     @Override
     public NDList weightedMeans() {
-        if (delivered.mixed().isPresent()) return rowsOf(delivered.mixed().get());
+        if (isMixed()) return rowsOf(delivered.mixed().orElseThrow());
         List<Message> all = arrived();
         if (atServer()) {
             if (!party.round.router("inbox(name)").clientsHaveRun())
@@ -162,18 +181,21 @@ record PartyInbox(RoundParty party, String name, DeliveredMessages delivered) im
                         "an earlier phase in which clients can upload",
                         "none in this round",
                         "keep what the next round needs in server.model() or server.memory()");
-            if (weighsNothing(all) && party.round.router("inbox(name)").reachedServer())
+            if (all.isEmpty()
+                    && !party.round.router("inbox(name)").wasUploaded(name)
+                    && party.round.router("inbox(name)").hasUploads())
                 throw refusal(
                         "a message for a mean",
-                        "none, although others have reached the server",
+                        "none, although clients have sent others",
                         "check the name, call weightedMean(otherwise), or ask isEmpty() first");
-            if (weighsNothing(all)) throw new RoundServer.NoUploadsException(name);
+            if (weighsNothing(all)) throw new NothingArrivedException(name);
             return mean(all, Optional.empty());
         }
         if (!all.isEmpty() && all.get(0).sender() == Message.SERVER)
             return lent(all.get(0).parts());
         Collection<OutgoingMessage> own = delivered.sentBy(party.id);
         NDList first = own.stream().map(one -> one.parts).findFirst().orElseGet(NDList::new);
+        if (all.isEmpty() && party.round.router("inbox(name)").serverStarved) throw new NothingArrivedException(name);
         if (own.isEmpty() || own.stream().skip(1).anyMatch(one -> !one.parts.equals(first)))
             throw refusal(
                     "the client's own term for weightedMean()",
@@ -186,6 +208,10 @@ record PartyInbox(RoundParty party, String name, DeliveredMessages delivered) im
 
     private static boolean weighsNothing(List<Message> all) {
         return all.stream().allMatch(one -> one.weight() == 0);
+    }
+
+    private boolean isMixed() {
+        return delivered.mixed().isPresent() && !delivered.sentBy(party.id).isEmpty();
     }
 
     /** The client's row of each mix, with its own local layers. */

@@ -16,6 +16,7 @@ import java.util.function.IntConsumer;
 final class PhaseArrays implements AutoCloseable {
     final NDManager manager;
     private final IdentityHashMap<NDArray, Lent> origins = new IdentityHashMap<>(4);
+    private final Set<NDArray> gradients = Collections.newSetFromMap(new IdentityHashMap<>(2));
     private int count; // of the arrays that were lent
 
     sealed interface Origin {}
@@ -27,7 +28,7 @@ final class PhaseArrays implements AutoCloseable {
      *
      * @param model whether that is the party's own model
      * @param reference the network's weights, shape (1, d), as they were last received or began the round
-     * @param received whether the reference comes from a message
+     * @param received whether the reference of this part comes from a message
      */
     record WeightsOf(ModelPart part, boolean model, NDArray reference, boolean received) implements Origin {}
 
@@ -47,6 +48,16 @@ final class PhaseArrays implements AutoCloseable {
         NDArray copy = LazyCopy.of(constant, shape, manager);
         origins.put(copy, new Lent(count++, origin, LazyCopy.view(constant, shape, manager)));
         return copy;
+    }
+
+    /** Notes a gradient that the algorithm gets, and returns it. */
+    NDArray gradient(NDArray G) {
+        gradients.add(G);
+        return G;
+    }
+
+    boolean isGradient(NDArray array) {
+        return gradients.contains(array);
     }
 
     /** What an array is a copy of. One that was changed in place has no origin, like any other that was computed. */
@@ -81,6 +92,7 @@ final class PhaseArrays implements AutoCloseable {
             for (NDArray array : manager.getManagedArrays())
                 if (!older.contains(array)) {
                     origins.remove(array);
+                    gradients.remove(array);
                     array.close();
                 }
         }

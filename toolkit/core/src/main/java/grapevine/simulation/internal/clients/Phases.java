@@ -19,6 +19,7 @@ import grapevine.simulation.internal.links.RoundOutcome;
 import grapevine.simulation.internal.local.ClientMemory;
 import grapevine.simulation.internal.local.DivergenceSearch;
 import grapevine.simulation.internal.local.LocalStep;
+import grapevine.simulation.internal.network.Exchange;
 import grapevine.simulation.internal.network.Network;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 
 /** One round of a {@code ClientAlgorithm}: it runs each phase for all participants, and then delivers their messages. */
 public final class Phases implements Federation {
@@ -90,7 +92,9 @@ public final class Phases implements Federation {
         for (int row = 0; row < step.clients.length; row++)
             if (outcome.present(step.clients[row]) && outcome.computes(step.clients[row]))
                 participants.add(client(row, X));
-        if (participants.isEmpty()) return X;
+        server.dropouts = IntStream.of(outcome.dropouts()).boxed().toList();
+        if (participants.isEmpty() && server.dropouts.isEmpty()) return X;
+        router.models = Optional.of(all);
         network.overlap().ifPresent(overlap -> overlap.follow(progress()));
         if (plan.timing().buffer() > 0 && plan.hasOwnServer())
             router.earlier = Optional.of(new BufferedAnswers(router, jobs));
@@ -99,18 +103,11 @@ public final class Phases implements Federation {
         try {
             ClientMemory.lendFrozen(plan.task(), round.memory()::get);
             run.algorithm.round(this);
-            router.requireRead();
-            router.reportReading(true);
-        } catch (RoundServer.NoUploadsException nothingToAverage) {
-            server.deliver();
-            // If the uploads were lost, the phases that are left out might have read the other messages.
-            if (!router.wasUploaded(nothingToAverage.inbox)) router.requireRead();
-            else if (plan.keepsStateIfDropped() && !plan.shipped())
-                network.usage()
-                        .assumed(
-                                "had a round in which no upload arrived, so weightedMean() ended it and any later phases were left out,"
-                                        + " although keepsStateIfDropped() keeps what they compute; with weightedMean(otherwise), the round goes on");
-            router.reportReading(false);
+            // If the uploads were lost, the phases that were left out might have read the other messages.
+            if (!participants.isEmpty()
+                    && server.starved.filter(router::wasUploaded).isEmpty()) router.requireRead();
+            router.reportReading(server.starved.isEmpty());
+            router.meanings.check();
         } finally {
             ClientMemory.lendFrozen(plan.task(), run.memory::get); // the round may yet be taken back
         }
@@ -120,7 +117,7 @@ public final class Phases implements Federation {
         each(participants.stream().filter(RoundParty::keepsMore).toList(), RoundParty::endRound);
         server.endRound();
         requireFinite(X);
-        return round.memory().sharesAll() ? X : models(X);
+        return round.memory().sharesAll() || participants.isEmpty() ? X : models(X);
     }
 
     /** The gradients of each row so far. */
@@ -151,7 +148,7 @@ public final class Phases implements Federation {
     @Override
     public void server(Consumer<Server> work) {
         if (!router.hasServer) throw plan.serverRefusal("all.server");
-        runPhase("server", List.of(server), work);
+        runPhase("server", server.starved.isEmpty() ? List.of(server) : List.of(), work);
         server.deliver();
     }
 
@@ -205,8 +202,12 @@ public final class Phases implements Federation {
 
     /** A server that only averages gives its mean also to those who sat out, as it does in the matrix form. */
     private void shareMean() {
-        if (!network.reachesServer()
-                || (plan.mixing().complete() && plan.channel().reliable())) return;
+        if (plan.mixing().complete() && plan.channel().reliable()) return;
+        if (network instanceof Exchange exchange && exchange.leftUnanswered()) {
+            if (router.heldByAll(run.sharedPart()))
+                round.memory().share(run.sharedPart(), Rows.window(router.models.orElseThrow(), 0, step.scope));
+            return;
+        }
         MixedArchitectures.refuse(
                 plan.task(),
                 "sendToNeighbors through a server that some clients miss",

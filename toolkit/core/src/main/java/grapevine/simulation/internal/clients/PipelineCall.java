@@ -10,7 +10,6 @@ import grapevine.core.MessageKind;
 import grapevine.core.MessageReference;
 import grapevine.core.Messages.Message;
 import grapevine.core.Quoted;
-import grapevine.core.internal.MixedArchitectures;
 import grapevine.machine.internal.fusion.SparseRows;
 import grapevine.machine.internal.rows.RowCopies;
 import grapevine.simulation.internal.cost.Transfer;
@@ -19,15 +18,14 @@ import grapevine.simulation.internal.network.DeclaredEnvelopes;
 import grapevine.simulation.internal.network.DeclaredEnvelopes.Draft;
 import grapevine.simulation.internal.network.Exchange;
 import grapevine.simulation.internal.network.MessageLayouts;
+import grapevine.simulation.internal.network.MessageMeanings;
 import grapevine.simulation.internal.network.MessageRules;
 import grapevine.simulation.internal.network.MessageSpec;
 import grapevine.simulation.internal.network.Network;
-import grapevine.simulation.internal.network.UsageRecorder;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +44,8 @@ final class PipelineCall {
     private final Network network;
     private final Map<Integer, Map<Integer, OutgoingMessage>> sent; // by sender and receiver
     private final List<OutgoingMessage> all;
+    private List<OutgoingMessage> rows = List.of(); // one for each sender, if the messages are the rows of a mix
+    private List<RoundClient> silent = List.of(); // the participants that have no neighbours, and send nothing
     private final Map<Integer, Supplier<NDList>> encoded = new HashMap<>(); // the compressed messages, by their senders
     private List<List<Message>> inboxes = List.of(); // of a mix, once a client reads single messages
 
@@ -72,30 +72,53 @@ final class PipelineCall {
         return all.get(0).kinds();
     }
 
+    /** The kinds with those that follow from the arrays, if these agree for all messages. */
+    List<MessageKind> completedKinds() {
+        List<MessageKind> first = all.get(0).completedKinds();
+        return all.stream().allMatch(one -> one.completedKinds().equals(first)) ? first : kinds();
+    }
+
+    /** Notes what the messages hold. */
+    void describe(MessageMeanings.Use use) {
+        all.forEach(one -> one.describe(router.meanings, use));
+    }
+
+    List<Shape> shapes() {
+        return List.of(all.get(0).parts.getShapes());
+    }
+
+    String name() {
+        return all.get(0).name;
+    }
+
     boolean toServer() {
         return all.get(0).receiver == OutgoingMessage.TO_SERVER;
     }
 
-    /** Whether each of so many clients sends all its neighbours arrays of the same shapes, which a mix can average. */
-    boolean isAlike(int clients) {
+    /**
+     * Whether each participant sends all its neighbours the same arrays, and all of these have the same shapes, so that a mix
+     * can average them. It makes no difference by which call they were sent, but a client divides shares for single ones itself.
+     */
+    boolean isAlike(List<RoundClient> clients) {
         OutgoingMessage first = all.get(0);
-        return all.size() == clients
-                && (kinds().isEmpty() || !kinds().stream().allMatch(MessageKind.COUNTER::equals))
-                && all.stream()
-                        .allMatch(one -> one.receiver == OutgoingMessage.TO_ALL
-                                && Arrays.equals(one.parts.getShapes(), first.parts.getShapes())
-                                && one.parts.stream()
-                                        .allMatch(part -> part.getDataType() == run.type && !part.isEmpty())
-                                && !one.clashesWith(first));
-    }
-
-    /** Finds the undeclared parts that are models, if anything asks for that now. A fork may ask later. */
-    void findModels(MessageSpec named, boolean now) {
-        if (all.stream().noneMatch(one -> IntStream.range(0, one.parts.size()).anyMatch(one::isUndeclared))) return;
-        network.usage().mayHaveSentModels();
-        if (now)
-            new ComputedModels(run, (Exchange) network, named.of(kinds().toArray(MessageKind[]::new)), all)
-                    .mark(step.scope);
+        if (!kinds().isEmpty() && kinds().stream().allMatch(MessageKind.COUNTER::equals)) return false;
+        List<OutgoingMessage> own = new ArrayList<>();
+        silent = clients.stream().filter(client -> !sent.containsKey(client.id)).toList();
+        for (RoundClient client : clients) {
+            Map<Integer, OutgoingMessage> byReceiver = sent.getOrDefault(client.id, Map.of());
+            boolean toAll = byReceiver.containsKey(OutgoingMessage.TO_ALL);
+            if (!toAll
+                    && (plan.served()
+                            || kinds().contains(MessageKind.SHARES)
+                            || !byReceiver.keySet().containsAll(router.neighbors(client.id)))) return false;
+            byReceiver.values().stream().findFirst().ifPresent(own::add);
+        }
+        rows = own;
+        return own.stream()
+                .allMatch(one -> Arrays.equals(one.parts.getShapes(), first.parts.getShapes())
+                        && one.parts.stream().allMatch(part -> part.getDataType() == run.type && !part.isEmpty())
+                        && !one.clashesWith(first)
+                        && sent.get(one.sender.id).values().stream().allMatch(one::isSameAs));
     }
 
     /** Sends the messages as the rows of one array for each part. */
@@ -103,14 +126,12 @@ final class PipelineCall {
         OutgoingMessage first = all.get(0);
         int count = first.parts.size();
         NDList parts = new NDList(IntStream.range(0, count)
-                .mapToObj(part -> matrix(rows(one -> one.parts.get(part), () -> first.ofAbsent(part))))
+                .mapToObj(part -> matrix(rows(one -> one.parts.get(part), client -> first.ofSilent(part, client))))
                 .toList());
-        boolean weights = kinds().isEmpty() && first.weights.stream().allMatch(Optional::isPresent);
-        MessageSpec spec = named.of(
-                        (weights ? Collections.nCopies(count, MessageKind.MODEL) : kinds()).toArray(MessageKind[]::new))
+        MessageSpec spec = named.of(completedKinds().toArray(MessageKind[]::new))
                 .laidOut(
                         MessageLayouts.areRead(plan.channel().compressAnswers())
-                                ? first.layouts(plan.channel().compressAnswers(), network.usage())
+                                ? first.layouts(plan.channel().compressAnswers())
                                 : layouts(first))
                 .relativeTo(IntStream.range(0, count)
                         .mapToObj(part -> reference(part, parts.get(part)))
@@ -123,7 +144,7 @@ final class PipelineCall {
         rules.check(parts, step.clients.length);
         network.usage().sentRows(parts, rules);
         Network.Mixed mixed = network.mix(parts, rules);
-        for (OutgoingMessage one : all)
+        for (OutgoingMessage one : rows)
             encoded.put(
                     one.sender.id,
                     () -> plan.channel().compress() == null || mixed.sent().isEmpty()
@@ -136,7 +157,7 @@ final class PipelineCall {
     }
 
     private Map<Integer, Layout> layouts(OutgoingMessage one) {
-        return one.layouts(plan.channel().compress(), network.usage());
+        return one.layouts(plan.channel().compress());
     }
 
     /** The rows as one array without local layers. A plain mix of large models reads them where they are. */
@@ -154,43 +175,33 @@ final class PipelineCall {
     }
 
     /** A row for each of the step's clients. The rows of those who sit out reach nobody. */
-    private List<NDArray> rows(Function<OutgoingMessage, NDArray> own, Supplier<NDArray> ofAbsent) {
-        NDArray[] rows = new NDArray[step.clients.length];
-        if (all.size() < rows.length) Arrays.fill(rows, ofAbsent.get());
-        for (OutgoingMessage one : all) rows[router.row(one.sender.id)] = own.apply(one);
-        return Arrays.asList(rows);
+    private List<NDArray> rows(
+            Function<OutgoingMessage, NDArray> own, Function<Optional<RoundClient>, NDArray> ofSilent) {
+        NDArray[] each = new NDArray[step.clients.length];
+        if (rows.size() < each.length) Arrays.fill(each, ofSilent.apply(Optional.empty()));
+        for (RoundClient client : silent) each[router.row(client.id)] = ofSilent.apply(Optional.of(client));
+        for (OutgoingMessage one : rows) each[router.row(one.sender.id)] = own.apply(one);
+        return Arrays.asList(each);
     }
 
     /** An array that nothing reads only has to say that there is a reference. */
-    private MessageReference reference(int part, NDArray rows) {
-        if (all.stream().allMatch(one -> one.isModel(part))) return MessageReference.LAST_EXCHANGE;
-        if (all.stream().noneMatch(one -> one.hasReference(part))) return MessageReference.ZERO;
-        boolean read = plan.measuresUpdates() || plan.defendsAtServer();
-        return MessageReference.of(
-                read
-                        ? RowCopies.joined(
-                                rows(
-                                        one -> one.reference(part).orElseGet(() -> one.sharedParts()
-                                                .get(part)
-                                                .zerosLike()),
-                                        () -> all.get(0).sharedParts().get(part).zerosLike()),
-                                step.scope)
-                        : rows);
+    private MessageReference reference(int part, NDArray matrix) {
+        if (rows.stream().allMatch(one -> one.isModel(part))) return MessageReference.LAST_EXCHANGE;
+        if (rows.stream().noneMatch(one -> one.hasReference(part) || one.holdsModel(part)))
+            return MessageReference.ZERO;
+        if (!plan.measuresUpdates() && !plan.defendsAtServer()) return MessageReference.of(matrix);
+        Function<OutgoingMessage, Optional<NDArray>> known =
+                one -> plan.served() ? one.referenceAtServer(part, router::heldByAll) : one.reference(part);
+        if (rows.stream().anyMatch(one -> known.apply(one).isEmpty())) return MessageReference.LAST_EXCHANGE;
+        return MessageReference.of(RowCopies.joined(
+                rows(
+                        one -> known.apply(one).orElseThrow(),
+                        client -> rows.get(0).sharedParts().get(part).zerosLike()),
+                step.scope));
     }
 
     private synchronized List<Message> inbox(Network.Mixed mixed, int client) {
-        if (inboxes.isEmpty()) {
-            inboxes = mixed.inboxes();
-            OutgoingMessage first = all.get(0);
-            if (plan.channel().compress() != null
-                    && kinds().isEmpty()
-                    && first.hasGuessedWeights()
-                    && !first.weights.contains(Optional.empty()))
-                network.usage()
-                        .assumed(
-                                "does not say of which kind " + UsageRecorder.words(first.name)
-                                        + " is. By its numbers, it was taken for a model, so that its receivers get it with the compression's consensus step. If it is one, as(MessageKind.MODEL) declares that");
-        }
+        if (inboxes.isEmpty()) inboxes = mixed.inboxes();
         return inboxes.get(router.row(client)).stream()
                 .map(one -> new Message(step.clients[one.sender()], shaped(one::part), one.weight()))
                 .toList();
@@ -210,44 +221,67 @@ final class PipelineCall {
                 exchange.defended(all.get(0).name, part, rows, weights, senders, Optional.empty()));
     }
 
-    /** Sends an envelope over each chosen link that exists in this round. */
-    DeliveredMessages send(MessageSpec spec, IntFunction<List<Integer>> neighbors) {
+    /** Sends an envelope over each chosen link that exists in this round; {@code afterRows} if the name was last a mix. */
+    DeliveredMessages send(MessageSpec spec, boolean afterRows) {
         List<Draft> drafts = new ArrayList<>();
         sent.forEach((sender, own) -> {
-            for (int receiver : neighbors.apply(sender))
+            for (int receiver : router.neighbors(sender))
                 Optional.ofNullable(own.get(own.containsKey(receiver) ? receiver : OutgoingMessage.TO_ALL))
                         .ifPresent(one -> drafts.add(new Draft(
-                                router.row(sender), router.row(receiver), one.parts, one::reference, layouts(one))));
+                                router.row(sender),
+                                router.row(receiver),
+                                one.parts,
+                                one::reference,
+                                one::holdsModel,
+                                layouts(one),
+                                0)));
         });
         MessageRules rules = noted(spec);
-        Collection<Kept> arrived = network instanceof Exchange exchange
-                ? new DeclaredEnvelopes(exchange, rules, Transfer.Leg.BETWEEN_CLIENTS, drafts, step.scope)
-                        .send()
-                        .arrived()
-                : List.of();
-        return new DeliveredMessages(spec.kinds(), sent, byReceiver(arrived), Optional.empty(), defenceOfClients());
+        Collection<Kept> arrived = List.of();
+        if (network instanceof Exchange exchange) {
+            var envelopes = new DeclaredEnvelopes(exchange, rules, Transfer.Leg.BETWEEN_CLIENTS, drafts, step.scope);
+            arrived = (afterRows ? envelopes.afterRows(shapes()) : envelopes)
+                    .send()
+                    .arrived();
+        }
+        return new DeliveredMessages(
+                all.isEmpty() ? spec.kinds() : kinds(),
+                sent,
+                byReceiver(arrived),
+                Optional.empty(),
+                defenceOfClients());
     }
 
     /** Sends the messages to the server. Those of a centralized run need no network. */
     DeliveredMessages upload(MessageSpec named) {
-        MessageRules rules = noted(named.of(kinds().toArray(MessageKind[]::new)));
+        MessageRules rules = noted(named.of(completedKinds().toArray(MessageKind[]::new)));
         if (!plan.hasOwnServer()) {
             encoded.put(0, all.get(0)::sharedParts);
             return DeliveredMessages.plain(
                     server -> List.of(new Message(0, all.get(0).sharedParts())));
         }
+        Optional<NDArray> residual = plan.compressesAnswers() ? new ServerAnswers(router).residual() : Optional.empty();
         List<Draft> drafts = all.stream()
                 .map(one -> new Draft(
                         router.row(one.sender.id),
                         router.row(one.sender.id),
-                        one.sharedParts(),
-                        one::reference,
-                        layouts(one)))
+                        shifted(one, one.sharedParts(), residual),
+                        part -> one.referenceAtServer(part, router::heldByAll)
+                                .map(x -> shift(one, part, residual).map(x::add).orElse(x)),
+                        one::holdsModel,
+                        layouts(one),
+                        0))
                 .toList();
         DeclaredEnvelopes envelopes =
                 new DeclaredEnvelopes((Exchange) network, rules, Transfer.Leg.TO_SERVER, drafts, step.scope);
         DeclaredEnvelopes.Outcome outcome = envelopes.send();
-        outcome.encoded().forEach(one -> encoded.put(step.clients[one.sender()], one::parts));
+        outcome.encoded()
+                .forEach(one -> encoded.put(
+                        step.clients[one.sender()],
+                        () -> shifted(
+                                sent.get(step.clients[one.sender()]).get(OutgoingMessage.TO_SERVER),
+                                one.parts(),
+                                residual.map(NDArray::neg))));
         return new DeliveredMessages(
                 kinds(),
                 sent,
@@ -256,15 +290,23 @@ final class PipelineCall {
                 plan.consensus() == null
                         ? Optional.empty()
                         : Optional.of((part, rows, weights, senders) ->
-                                envelopes.defendedAtServer(part, rows, weights, senders, areOwnModels(part))));
+                                envelopes.defendedAtServer(part, rows, weights, senders)));
     }
 
-    private boolean areOwnModels(int part) {
-        return !MixedArchitectures.in(plan.task())
-                && all.stream()
-                        .allMatch(one -> part < one.parts.size()
-                                && one.isModel(part)
-                                && !one.weights.get(part).orElseThrow().received());
+    /** A server adds a client's update to its own weights, and not to the compressed copy from which the client began. */
+    private NDList shifted(OutgoingMessage one, NDList parts, Optional<NDArray> residual) {
+        if (residual.isEmpty()) return parts;
+        NDList moved = new NDList();
+        for (NDArray A : parts)
+            moved.add(shift(one, moved.size(), residual)
+                    .map(by -> by.reshape(A.getShape()).add(A))
+                    .orElse(A));
+        return moved;
+    }
+
+    private Optional<NDArray> shift(OutgoingMessage one, int part, Optional<NDArray> residual) {
+        return residual.flatMap(row -> one.columnsOf(part, row))
+                .filter(any -> one.referenceAtServer(part, router::heldByAll).isPresent());
     }
 
     /** A client's message after compression, if it is an upload or a row of a mix. */
@@ -277,8 +319,14 @@ final class PipelineCall {
         MessageRules rules = MessageRules.ofInbox(plan, spec);
         network.usage().sentEnvelopes(rules);
         all.forEach(one -> network.usage().sentEnvelope(one.parts, rules));
-        if (all.stream().anyMatch(one -> IntStream.range(0, one.parts.size()).anyMatch(one::hasReference)))
-            network.usage().declaredModels();
+        if (all.stream()
+                .anyMatch(one -> IntStream.range(0, one.parts.size())
+                                .anyMatch(part -> one.holdsModel(part)
+                                        && !one.weights
+                                                .get(part)
+                                                .map(PhaseArrays.WeightsOf::received)
+                                                .orElse(false))
+                        && toServer())) network.usage().sentWeights();
         return rules;
     }
 

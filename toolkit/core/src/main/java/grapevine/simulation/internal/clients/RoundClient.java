@@ -135,4 +135,10 @@ final class RoundClient extends RoundParty implements Client {
                 .map(part -> LazyCopy.of(part, part.getShape(), manager()))
                 .toList());
     }
+
+    @Override
+    public boolean arrived(String name) {
+        arrays();
+        return round.router("arrived(name)").arrived(name, id);
+    }
 }

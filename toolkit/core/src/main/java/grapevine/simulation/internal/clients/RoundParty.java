@@ -38,7 +38,6 @@ import java.util.concurrent.CancellationException;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 
 /** A client or the server during one round: its networks, memory and inboxes. It can be used only in its own phases. */
 abstract class RoundParty {
@@ -50,7 +49,7 @@ abstract class RoundParty {
     final Work work = new Work();
     final Map<String, NetworkState> networks = new LinkedHashMap<>();
     final PrivacyGuard guard;
-    final ModelSources sources;
+    Optional<String> starved = Optional.empty(); // the empty inbox that has ended one of its phases
     boolean diverged; // whether a network that it keeps in memory is not finite
     Optional<RandomGenerator> inLoss = Optional.empty(); // the generator of the loss that is being computed
     private final RandomGenerator random;
@@ -76,10 +75,6 @@ abstract class RoundParty {
         this.random = random;
         plan = round.plan();
         guard = new PrivacyGuard(round, id, work.assumptions);
-        sources = new ModelSources(
-                round,
-                id != ClientMemory.NOBODY
-                        && round.router().filter(router -> router.findsModels).isPresent());
     }
 
     /** Its own copy of the experiment's model. */
@@ -92,10 +87,9 @@ abstract class RoundParty {
     final void runPhase(String where, Runnable code) {
         try {
             open(code);
-        } catch (CancellationException
-                | NotFinite
-                | UnsupportedOperationException
-                | RoundServer.NoUploadsException known) {
+        } catch (PartyInbox.NothingArrivedException nothing) {
+            starved = Optional.of(nothing.inbox);
+        } catch (CancellationException | NotFinite | UnsupportedOperationException known) {
             throw known;
         } catch (RuntimeException failed) {
             String message = where + ", " + this + ": ";
@@ -160,7 +154,8 @@ abstract class RoundParty {
         if (!copy.state().changed
                 && round.memory().get(new MemoryKey(Use.WEIGHTS, name, id)).isEmpty()) {
             copy.state().changed = true;
-            if (own.hasReceived) copy.state().referTo(own.type.parameters(), arrays().view(own.reference()));
+            if (own.hasReceived(own.type.parameters()))
+                copy.state().referTo(own.type.parameters(), arrays().view(own.reference()));
         }
         return copy;
     }
@@ -295,14 +290,6 @@ abstract class RoundParty {
             round.stopIfInterrupted();
             step.accept(k);
         });
-    }
-
-    /** Its networks as they are now, beginning with its model. */
-    final List<ModelSources.Held> held() {
-        return Stream.concat(Stream.of(modelState()), networks.values().stream())
-                .distinct()
-                .map(state -> new ModelSources.Held(state, state.reference(), state.hasReceived))
-                .toList();
     }
 
     /** Whether it has more to keep than its own model. */

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.DoubleSupplier;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /** The server during one round. */
 final class RoundServer extends RoundParty implements Server {
@@ -31,6 +32,7 @@ final class RoundServer extends RoundParty implements Server {
 
     private final List<RoundClient> participants;
     private final DoubleSupplier share;
+    List<Integer> dropouts = List.of(); // who were drawn, and leave after their download
     private final Map<String, Map<Integer, OutgoingMessage>> outbox = new LinkedHashMap<>(); // by name and receiver
     private final Map<String, SentMessage> last = new HashMap<>(); // by name
     private final List<SharedWeights> downloads = new ArrayList<>(); // of this phase
@@ -38,19 +40,9 @@ final class RoundServer extends RoundParty implements Server {
     private final List<Compressed> compressed = new ArrayList<>(); // in this round
     final FrozenUpdates frozenUpdates = new FrozenUpdates(this, outbox);
     boolean answered;
+    private boolean sharedLate; // after the clients' first phase
 
     private record Compressed(SharedWeights exact, SharedWeights arrived) {}
-
-    /** Ends a round in which the server has nothing to average. */
-    static final class NoUploadsException extends RuntimeException {
-        private static final long serialVersionUID = 1;
-        final String inbox;
-
-        NoUploadsException(String inbox) {
-            super("nothing has reached the server, so the round ends");
-            this.inbox = inbox;
-        }
-    }
 
     RoundServer(RoundScope round, List<RoundClient> participants, DoubleSupplier share) {
         super(round, ClientMemory.NOBODY, round.plan().streams().of("server choice", round.t(), 0));
@@ -88,12 +80,15 @@ final class RoundServer extends RoundParty implements Server {
     public void shareModel(String... parts) {
         outsideLoss("shareModel(parts)");
         round.router("shareModel(parts)");
-        NDArray model = modelState().weights();
+        modelState();
         boolean whole = parts != null && parts.length == 0;
         if (!whole && round.run().localColumns.any())
             throw plan.localLayersRefusal("shares its whole model", "chooses parts itself", false);
-        ModelPart part =
-                whole ? round.run().sharedPart() : round.run().sharedPart().named(parts);
+        share(whole ? round.run().sharedPart() : round.run().sharedPart().named(parts));
+    }
+
+    private void share(ModelPart part) {
+        NDArray model = modelState().weights();
         downloads.add(new SharedWeights(part, LazyCopy.view(model, model.getShape(), round.manager())));
         shared = Optional.of(shared.map(part::union).orElse(part));
     }
@@ -127,31 +122,33 @@ final class RoundServer extends RoundParty implements Server {
 
     /** Sends what the phase has left. */
     void deliver() {
+        MessageRouter router = round.router("the server");
+        router.serverChanged = changedModel();
+        if (starved.isPresent() && !router.serverStarved) {
+            router.serverStarved = true;
+            if (shared.isEmpty()) router.uploadedPart(starved.get()).ifPresent(this::shareAgain);
+        }
         frozenUpdates.complete();
         if (outbox.isEmpty() && downloads.isEmpty()) return;
-        IntFunction<List<SharedWeights>> arrived =
-                round.router("the server").deliverFromServer(downloads, outbox, participants());
+        IntFunction<List<SharedWeights>> arrived = router.deliverFromServer(downloads, outbox, present());
         participants.forEach(client -> client.download(arrived.apply(client.id)));
-        for (int k = 0; plan.compressesAnswers() && k < downloads.size(); k++)
+        for (int k = 0; plan.compressesAnswers() && !participants.isEmpty() && k < downloads.size(); k++)
             compressed.add(new Compressed(
                     downloads.get(k), arrived.apply(participants.get(0).id).get(k)));
-        for (RoundClient client : participants)
-            if (client.sources.noted()) outbox.forEach((name, byReceiver) -> noteWeights(client, name, byReceiver));
+
         frozenUpdates.receive(participants);
         answered = true;
+        sharedLate |= !downloads.isEmpty() && router.clientsHaveRun();
         outbox.clear();
         downloads.clear();
     }
 
-    /** A client may compute its model from the weights among the server's arrays. */
-    private void noteWeights(RoundClient client, String name, Map<Integer, OutgoingMessage> byReceiver) {
-        OutgoingMessage one = byReceiver.getOrDefault(client.id, byReceiver.get(OutgoingMessage.TO_ALL));
-        for (int part = 0; one != null && part < one.parts.size(); part++)
-            if (one.weights.get(part).isPresent())
-                client.sources.received((round.run().localColumns.any()
-                                ? one.parts
-                                : round.router("the server").answer(name, client.id))
-                        .get(part));
+    /** A server that has got no models answers with the one that it had, as it does in the matrix form. */
+    private void shareAgain(ModelPart part) {
+        if (plan.compressesAnswers())
+            new ServerAnswers(round.router("the server"))
+                    .prepared(part, modelState().weights(), false);
+        share(round.run().localColumns.any() ? round.run().sharedPart() : part);
     }
 
     /** When the round ends, gives all clients the latest weights of what it has shared. */
@@ -162,19 +159,29 @@ final class RoundServer extends RoundParty implements Server {
                 part -> round.memory().share(part, asClientsHaveIt(modelState().weights())));
     }
 
-    /** Clients go on from the compressed copy of a part that the server has not changed since it sent it. */
+    /** Under compression, clients have their copy of each part: the one that was sent, or that the next message gives them. */
     private NDArray asClientsHaveIt(NDArray exact) {
         NDArray model = exact;
-        for (Compressed one : compressed) {
+        Map<ModelPart, Compressed> last = new LinkedHashMap<>();
+        compressed.forEach(one -> last.put(one.exact.part(), one));
+        for (Compressed one : last.values()) {
             ModelPart part = one.exact.part();
-            if (part.pack(exact).contentEquals(part.pack(one.exact.model())))
-                model = part.unpack(part.pack(one.arrived.model()), model);
+            boolean changed = !part.pack(exact).contentEquals(part.pack(one.exact.model()));
+            NDArray copy = changed || (starved.isPresent() && !sharedLate)
+                    ? new ServerAnswers(round.router("the server")).prepared(part, exact, changed)
+                    : one.arrived.model();
+            model = part.unpack(part.pack(copy), model);
         }
         return model;
     }
 
     @Override
     public List<Integer> participants() {
+        return Stream.concat(present().stream(), dropouts.stream()).sorted().toList();
+    }
+
+    /** The participants that stay. */
+    List<Integer> present() {
         return participants.stream().map(RoundClient::id).toList();
     }
 

@@ -1,5 +1,7 @@
 package grapevine.simulation.internal.clients;
 
+import static grapevine.core.Records.require;
+
 import grapevine.checkpoint.internal.SavedNetwork.Use;
 import grapevine.core.MessageKind;
 import grapevine.core.Quoted;
@@ -12,7 +14,7 @@ import java.util.Optional;
 
 /**
  * Remembers in which payload of the pipeline the messages with a name travel between clients. Each payload has its own
- * messages in transit and its own compressed copies, so a name keeps its route while the network keeps any of these.
+ * messages in transit and its own compressed copies, so a name that has needed envelopes stays with them.
  */
 record RouteMarks(LocalStep step) {
 
@@ -27,13 +29,19 @@ record RouteMarks(LocalStep step) {
         Route natural = alike ? Route.MATRIX : Route.ENVELOPES;
         if (!step.plan.keepsMessages()) return natural;
         if (has(Route.ENVELOPES, name)) return Route.ENVELOPES;
-        if (!alike && has(Route.MATRIX, name))
-            throw new IllegalArgumentException("round " + (step.t + 1)
-                    + ": sendToNeighbors needs the same shapes from all clients while messages are late or build on earlier ones, got others as \""
-                    + Quoted.of(name) + "\"; send it with for (int j : me.neighbors()) me.sendTo(j, name, parts)");
+        require(
+                alike || !has(Route.MATRIX, name) || !kinds.contains(MessageKind.SHARES),
+                "round " + (step.t + 1)
+                        + ": sendToNeighbors needs shares of the same shapes from all clients while messages are late or build on earlier ones, got others as \""
+                        + Quoted.of(name) + "\"; divide them yourself, and send them with sendTo");
         mark(natural, name);
         for (MessageKind kind : kinds) mark(kind, name);
         return natural;
+    }
+
+    /** Whether the messages with a name have all been rows so far. */
+    boolean wereRows(String name) {
+        return has(Route.MATRIX, name) && !has(Route.ENVELOPES, name);
     }
 
     /** The kinds that decide how the envelopes with a name arrive; empty if none can be in transit. */

@@ -78,36 +78,61 @@ final class ServerAnswers {
                 && origin.isPresent()
                 && origin.get().model()
                 && !router.run.localColumns.any()) return weights(origin.get().part(), A, message.receiver);
-        if (message.isUndeclared(part) && message.kinds().isEmpty())
-            router.network
-                    .usage()
-                    .assumed(
-                            AnswerEncoder.takenForModel(message.name)
-                                    + ". If it is one, declare server.sent(name).as(MessageKind.MODEL), and for an update MessageKind.SHARES");
-        Map<Integer, Layout> layouts =
-                message.layouts(router.run.plan.channel().compressAnswers(), router.network.usage());
+
+        Map<Integer, Layout> layouts = message.layouts(router.run.plan.channel().compressAnswers());
         AnswerEncoder encoder = encoder(
                 "array " + part + " " + message.name, message.receiver, kind, Optional.ofNullable(layouts.get(part)));
         return counted(
                 message.receiver,
-                kind == MessageKind.SHARES || x.isPresent()
+                kind == MessageKind.SHARES || kind == MessageKind.VALUES || message.isGradient(part) || x.isPresent()
                         ? new Answer(encoder.update(A, x), client -> encoder.bytes(A))
                         : encoder.model(A, Optional.empty()));
     }
 
     private NDArray weights(ModelPart part, NDArray packed, int receiver) {
-        Optional<NDArray> start = ofStart().start(router.step.scope).map(part::pack);
-        return counted(
+        NDArray copy = counted(receiver, ofWeights(part, receiver).model(packed, start(part), !router.serverChanged));
+        return receiver == OutgoingMessage.TO_ALL ? leaving(part, packed, copy) : copy;
+    }
+
+    /**
+     * The server's model with the weights that the next message will give the clients in one part.
+     *
+     * @param changed false if that message is to tell them nothing new
+     */
+    NDArray prepared(ModelPart part, NDArray model, boolean changed) {
+        NDArray all = LazyCopy.view(model, model.getShape(), router.step.scope), packed = part.pack(all);
+        return part.unpack(
+                leaving(part, packed, ofWeights(part, OutgoingMessage.TO_ALL).prepared(packed, start(part), changed)),
+                all);
+    }
+
+    /** Keeps what the clients' copy of a part lacks, and returns the copy. */
+    private NDArray leaving(ModelPart part, NDArray exact, NDArray copy) {
+        NDArray all = residual()
+                .orElseGet(
+                        () -> router.step.scope.zeros(new Shape(1, part.whole().size()), exact.getDataType()));
+        ofStart().keep("residual", part.unpack(exact.sub(copy), all));
+        return copy;
+    }
+
+    /** The server's model minus the clients' copy of it, shape (1, d), as of its last messages. */
+    Optional<NDArray> residual() {
+        return ofStart().kept("residual", router.step.scope);
+    }
+
+    private Optional<NDArray> start(ModelPart part) {
+        return ofStart().kept("start", router.step.scope).map(part::pack);
+    }
+
+    private AnswerEncoder ofWeights(ModelPart part, int receiver) {
+        return encoder(
+                "weights "
+                        + part.ranges().stream()
+                                .map(range -> range.from() + ":" + range.to())
+                                .toList(),
                 receiver,
-                encoder(
-                                "weights "
-                                        + part.ranges().stream()
-                                                .map(range -> range.from() + ":" + range.to())
-                                                .toList(),
-                                receiver,
-                                MessageKind.MODEL,
-                                Optional.of(part.layout()))
-                        .model(packed, start));
+                MessageKind.MODEL,
+                Optional.of(part.layout()));
     }
 
     private NDArray counted(int receiver, Answer answer) {

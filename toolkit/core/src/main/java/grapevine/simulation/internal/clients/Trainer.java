@@ -144,7 +144,7 @@ final class Trainer {
         NetworkState lasting = view.state().lasting();
         party.guard.reads(view.state());
         party.guard.reads(lasting);
-        if (!round.learning()) return view.weights().zerosLike();
+        if (!round.learning()) return party.arrays().gradient(view.weights().zerosLike());
         NDArray G = DenormalMode.flushed(() -> gradients(task, loss, privacy)).head();
         LocalOptimizer optimizer = view.options().optimizer();
         if (optimizer != null
@@ -158,10 +158,10 @@ final class Trainer {
         }
         NDArray direction =
                 DenormalMode.flushed(() -> withOptions(view, lasting, (directions, X) -> directions.of(G, X, ONE_ROW)));
-        party.sources.differentiated(view, direction);
+
         party.work.options.inGradients.addAll(OptionUse.of(view.options()));
         if (view.state() == lasting && !party.work.differentiated.contains(view)) party.work.differentiated.add(view);
-        return direction.reshape(-1);
+        return party.arrays().gradient(direction.reshape(-1));
     }
 
     private double scheduled(double learningRate, int steps) {

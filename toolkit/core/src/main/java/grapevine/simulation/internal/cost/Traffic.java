@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** What was sent in one round. The first messages in each direction also carry the statistics of batch normalisation. */
 public final class Traffic {
@@ -29,6 +32,7 @@ public final class Traffic {
     private final long statistics; // bytes
     private final boolean inRing, compressesAnswers;
     private final NavigableMap<Integer, Integer> together = new TreeMap<>(); // ranges of the first exchange's calls
+    private final Set<Integer> acknowledged = new TreeSet<>(); // the positions of uploads in the last exchange
     private final Set<Transfer.Leg> used = EnumSet.noneOf(Transfer.Leg.class);
 
     public Traffic(RunPlan plan, int[] clients) {
@@ -47,6 +51,7 @@ public final class Traffic {
     }
 
     public void beginExchange() {
+        countAcknowledgements();
         exchanges.add(new ArrayList<>());
     }
 
@@ -155,17 +160,66 @@ public final class Traffic {
         return used.add(leg) ? statistics : 0;
     }
 
+    /** The server tells each sender of a call of the last exchange whether its upload has arrived. */
+    public synchronized void acknowledge(int call) {
+        acknowledged.add(call);
+    }
+
+    /** Ends an exchange. Each acknowledgement is one byte in the server's last message, or else a message of its own. */
+    public void countAcknowledgements() {
+        if (acknowledged.isEmpty()) return;
+        List<Transfer> calls = exchanges.get(exchanges.size() - 1);
+        Map<Integer, Long> byRow = new TreeMap<>();
+        Transfer.Visitor each = (row, same, size) -> byRow.merge(row, 1L, Long::sum);
+        acknowledged.forEach(call -> calls.get(call).forEach(each));
+        int last = IntStream.range(0, calls.size())
+                .filter(k ->
+                        calls.get(k) instanceof Transfer.Listed && calls.get(k).leg() == Transfer.Leg.FROM_SERVER)
+                .max()
+                .orElse(-1);
+        if (last >= 0) calls.get(last).forEach((row, same, size) -> byRow.merge(row, size, Long::sum));
+        Transfer answers = new Transfer.Listed(
+                calls.get(acknowledged.iterator().next()).links(),
+                Transfer.Leg.FROM_SERVER,
+                byRow.entrySet().stream()
+                        .map(one -> new Transfer.Size(one.getKey(), one.getKey(), one.getValue()))
+                        .toList());
+        acknowledged.clear();
+        if (last >= 0) replace(last, answers);
+        else count(answers);
+    }
+
+    /** Counts the server's messages to all participants for so many more, who have left; returns the bytes of each message. */
+    public List<Long> countDropouts(int dropouts, int participants) {
+        if (dropouts == 0) return List.of();
+        List<Long> sizes = calls().stream()
+                .filter(call -> call.leg() == Transfer.Leg.FROM_SERVER && call.messages() == participants)
+                .flatMap(call -> call instanceof Transfer.Listed listed
+                        ? listed.sizes().stream().map(Transfer.Size::bytes).min(Long::compare).stream()
+                        : Stream.empty())
+                .toList();
+        messages += (long) dropouts * sizes.size();
+        bytes += dropouts * sizes.stream().mapToLong(size -> size).sum();
+        return sizes;
+    }
+
     /** A call of the last exchange turns out to need each single message, and not only their sum. */
     public synchronized void readOneByOne(int call) {
-        List<Transfer> calls = exchanges.get(exchanges.size() - 1);
-        if (!inRing || !(calls.get(call) instanceof Ring sum)) return;
-        calls.set(call, Ring.of(sum.direct(), false));
-        messages += calls.get(call).messages() - sum.messages();
-        bytes += calls.get(call).bytes() - sum.bytes();
+        if (inRing && exchanges.get(exchanges.size() - 1).get(call) instanceof Ring sum)
+            replace(call, Ring.of(sum.direct(), false));
+    }
+
+    private void replace(int call, Transfer other) {
+        Transfer before = exchanges.get(exchanges.size() - 1).set(call, other);
+        messages += other.messages() - before.messages();
+        bytes += other.bytes() - before.bytes();
     }
 
     private void add(Transfer direct, boolean addsUp) {
-        Transfer transfer = inRing ? Ring.of(direct, addsUp) : direct;
+        count(inRing ? Ring.of(direct, addsUp) : direct);
+    }
+
+    private void count(Transfer transfer) {
         exchanges.get(exchanges.size() - 1).add(transfer);
         overlap.add(transfer.messages() == 0);
         messages += transfer.messages();

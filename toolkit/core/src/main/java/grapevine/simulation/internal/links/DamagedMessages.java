@@ -5,26 +5,50 @@ import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.index.NDIndex;
 import grapevine.core.Compression;
 import grapevine.simulation.internal.Rows;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
- * Creates the messages that do not arrive as they were sent, but late, with a flipped bit, or with a NaN.
+ * Creates the messages that do not arrive as they were sent, but late, with a flipped bit, with a NaN, or forged for
+ * their receiver.
  *
  * @param faultDraws decides which messages are damaged
  * @param call the number of the message
  * @param before what was sent in the same call of the previous exchange; null: nothing
  * @param compression how messages are compressed; null: not at all
+ * @param forged what attackers send over single links, by receiver and sender
  */
-public record DamagedMessages(FaultDraws faultDraws, long call, NDList before, Compression compression) {
+public record DamagedMessages(
+        FaultDraws faultDraws, long call, NDList before, Compression compression, Map<List<Integer>, NDList> forged) {
 
-    public static final DamagedMessages NONE = new DamagedMessages(null, 0, null, null);
+    public static final DamagedMessages NONE = new DamagedMessages(null, 0, null, null, Map.of());
 
-    /** The same with other arrays for what was sent in the previous exchange. */
-    public DamagedMessages withBefore(NDList copies) {
-        return new DamagedMessages(faultDraws, call, copies, compression);
+    /** The same with other arrays, such as copies. */
+    public DamagedMessages with(UnaryOperator<NDList> other) {
+        Map<List<Integer>, NDList> own = new LinkedHashMap<>();
+        forged.forEach((link, rows) -> own.put(link, other.apply(rows)));
+        return new DamagedMessages(faultDraws, call, before == null ? null : other.apply(before), compression, own);
+    }
+
+    /** The messages of a delivery that differ from those which their senders have just sent to all. */
+    public List<Delivery.Odd> changes(Delivery links) {
+        if (forged.isEmpty()) return links.odd;
+        Set<List<Integer>> left = new LinkedHashSet<>(forged.keySet());
+        for (Delivery.Odd odd : links.odd)
+            if (odd.kind() != Delivery.Kind.EXTRA) left.remove(List.of(odd.receiver(), odd.sender()));
+        List<Delivery.Odd> all = new ArrayList<>(links.odd);
+        for (List<Integer> link : left) {
+            int i = link.get(0), j = link.get(1);
+            if (links.heard.get(i).contains(j))
+                all.add(new Delivery.Odd(i, j, links.weight(i, j), Delivery.Kind.FORGED));
+        }
+        return all;
     }
 
     /** Adds the effect of changed messages to averages and shares, in place. */
@@ -59,10 +83,13 @@ public record DamagedMessages(FaultDraws faultDraws, long call, NDList before, C
     public NDList heard(Delivery.Odd message, NDList said) {
         boolean old = message.overtaken();
         if (old && before == null) return null;
-        NDList rows = new NDList();
+        NDList rows = new NDList(), own = forged.get(List.of(message.receiver(), message.sender()));
         for (int part = 0; part < said.size(); part++)
-            rows.add((old ? before : said).get(part).get(Rows.at(message.sender())));
-        if (!old) damage(rows, message);
+            rows.add(
+                    own != null
+                            ? own.get(part).duplicate()
+                            : (old ? before : said).get(part).get(Rows.at(message.sender())));
+        if (!old && message.kind() != Delivery.Kind.FORGED) damage(rows, message);
         return rows;
     }
 

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 
 /**
  * Which messages of one exchange arrive, and with what weight. The weight of a dropped message goes to the receiver's
- * own row, or is {@link #missing} if a counter has to scale it. An overtaken model replaces its successor, while an
+ * own row, but a share with a counter is {@link #missing} until it is sent again. An overtaken model replaces its successor, while an
  * overtaken share is added to it.
  */
 public sealed class Delivery permits ServerDelivery {
@@ -48,7 +48,9 @@ public sealed class Delivery permits ServerDelivery {
         /** One bit is flipped. */
         FLIPPED,
         /** One number is NaN. */
-        CORRUPTED
+        CORRUPTED,
+        /** An attacker has made it for this receiver. */
+        FORGED
     }
 
     /**
@@ -155,6 +157,11 @@ public sealed class Delivery permits ServerDelivery {
         return served ? weight(i, j) : mixing.weight(i, j);
     }
 
+    /** w_ij before any message is dropped. */
+    public double plannedWeight(int i, int j) {
+        return mixing.weight(i, j);
+    }
+
     /** Whether what j sends to i now never arrives. */
     public boolean dropped(int i, int j) {
         return droppedUploads.get(j) || (drops[i] != null && drops[i].get(Arrays.binarySearch(senders[i], j)));
@@ -188,7 +195,7 @@ public sealed class Delivery permits ServerDelivery {
         double[] row =
                 IntStream.range(0, clients).mapToDouble(j -> weight(0, j)).toArray();
         for (int j = 0; j < clients; j++)
-            if (row[j] > 0 && lost.test(j)) {
+            if (graph().participates(j) && lost.test(j)) {
                 row[j] = 0;
                 droppedUploads.set(j);
             }

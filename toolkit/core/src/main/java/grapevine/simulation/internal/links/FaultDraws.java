@@ -7,24 +7,26 @@ import java.util.Arrays;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 
-/** Draws the faults of the messages of one exchange. */
+/** Draws the faults of the messages of one phase of an exchange, each by its sender and its receiver. */
 public final class FaultDraws {
     /** The receiver of an upload. */
     static final int SERVER = -1;
 
     final Channel channel;
+    final int phase;
     private final RandomStreams streams;
     private final long[] path;
     private final RandomGenerator drops;
 
     /** @param path the numbers of the exchange; the same numbers give the same faults */
     public FaultDraws(Channel channel, RandomStreams streams, long... path) {
-        this(channel, streams, streams.of("loss", path), path);
+        this(channel, streams, 0, streams.of("loss", path), path);
     }
 
-    private FaultDraws(Channel channel, RandomStreams streams, RandomGenerator drops, long... path) {
+    private FaultDraws(Channel channel, RandomStreams streams, int phase, RandomGenerator drops, long... path) {
         this.channel = channel;
         this.streams = streams;
+        this.phase = phase;
         this.path = path;
         this.drops = drops;
     }
@@ -36,7 +38,15 @@ public final class FaultDraws {
 
     /** The same faults, drawn from the first message again. */
     FaultDraws again() {
-        return new FaultDraws(channel, streams, path);
+        return new FaultDraws(channel, streams, phase, streams.of("loss", path), path);
+    }
+
+    /** The faults of a later phase of the same exchange, if these are of the first. */
+    FaultDraws inPhase(int later) {
+        if (later == 0) return again();
+        long[] own =
+                LongStream.concat(Arrays.stream(path), LongStream.of(later)).toArray();
+        return new FaultDraws(channel, streams, later, streams.of("loss", own), own);
     }
 
     /**
@@ -50,7 +60,7 @@ public final class FaultDraws {
 
     /** Whether the k-th message of a sampling protocol never arrives. Each of them is an exchange of its own. */
     public static boolean dropsInProtocol(RunPlan plan, long k, int receiver, int sender) {
-        return new FaultDraws(plan.channel(), plan.streams(), plan.streams().of("protocol drop", k), k)
+        return new FaultDraws(plan.channel(), plan.streams(), 0, plan.streams().of("protocol drop", k), k)
                 .drops(receiver, sender);
     }
 

@@ -34,6 +34,9 @@ final class GossipRound extends RoundOutcome {
     Delivery delivery(
             int[] clients, MixingMatrix W, Optional<FaultDraws> faults, Route route, Optional<RoundOutcome> previous) {
         return new Delivery(
-                W, faults.orElse(null), previous.map(RoundOutcome::delivery).orElse(null), route);
+                W,
+                faults.orElse(null),
+                previous.map(last -> last.delivery(faults.orElseThrow().phase)).orElse(null),
+                route);
     }
 }

@@ -94,20 +94,11 @@ public final class Links implements Averages {
         return linked;
     }
 
-    /**
-     * What clients keep when they give up shares of S: A - gamma (I - D) S. In place of a missing share they put as much
-     * of their own as it would have counted.
-     *
-     * @param counter null if the shares have none
-     */
-    public NDList kept(NDList own, NDList sent, NDArray counter, double gamma) {
+    /** What clients keep when they give up shares of S: A - gamma (I - D) S. */
+    public NDList kept(NDList own, NDList sent, double gamma) {
         double[] change = IntStream.range(0, clients)
                 .mapToDouble(i -> delivery.weight(i, i) - 1)
                 .toArray();
-        double[] counts = delivery.missing.isEmpty() ? null : Rows.doubles(counter);
-        for (Delivery.Odd share : delivery.missing)
-            if (counts[share.receiver()] > 0)
-                change[share.receiver()] += share.weight() * counts[share.sender()] / counts[share.receiver()];
         NDArray factor =
                 column(change, own.head().getManager(), own).reshape(-1, 1).mul(gamma);
         return Rows.sum(own, new NDList(sent.stream().map(S -> S.mul(factor)).toList()));
@@ -133,7 +124,7 @@ public final class Links implements Averages {
         NDList mixed = new NDList();
         for (int part = 0; part < own.size(); part++)
             mixed.add(average(own.get(part), sent.get(part), received.get(part), gamma));
-        return damaged.add(delivery.odd, mixed, received, gamma);
+        return damaged.add(damaged.changes(delivery), mixed, received, gamma);
     }
 
     private NDArray average(NDArray A, NDArray S, NDArray R, double gamma) {
@@ -242,7 +233,7 @@ public final class Links implements Averages {
      * @param sent what they sent; the same arrays if nothing is late
      */
     public NDList merge(NDList own, NDList sent, Consensus how, DamagedMessages damaged) {
-        if (!delivery.odd.isEmpty()) {
+        if (!damaged.changes(delivery).isEmpty()) {
             NDManager scope = own.head().getManager();
             NDList merged = ClientByClient.concat(IntStream.range(0, clients)
                     .mapToObj(client -> merge(own, sent, client, scope, how, damaged))
@@ -339,7 +330,7 @@ public final class Links implements Averages {
     }
 
     private List<Message> received(NDList sent, int client, NDManager scope, DamagedMessages damaged) {
-        Map<Integer, NDList> instead = damaged.heardBy(client, delivery.odd, sent);
+        Map<Integer, NDList> instead = damaged.heardBy(client, damaged.changes(delivery), sent);
         instead.values().forEach(rows -> rows.attach(scope));
         return heard.get(client).stream()
                 .map(j -> new Message(

@@ -24,14 +24,10 @@ final class PairRound extends RoundOutcome {
     }
 
     @Override
-    public boolean participates(int client) {
-        return true;
-    }
-
-    @Override
     Delivery delivery(
             int[] pair, MixingMatrix W, Optional<FaultDraws> faults, Route route, Optional<RoundOutcome> previous) {
-        Optional<Delivery> before = previous.map(last -> new Delivery(W, last.faults(0), null));
+        Optional<Delivery> before =
+                previous.map(last -> new Delivery(W, last.faults(0).inPhase(faults.orElseThrow().phase), null));
         return new Delivery(W, faults.orElse(null), before.orElse(null), route);
     }
 

@@ -37,7 +37,7 @@ public final class RoundLinks {
         if (plan.channel().patience() > 0 && previous != post.round() - 1)
             return ofAll(post.round(), (int) post.path()[1], previous);
         NDManager own = manager.newSubManager();
-        return post.links() == always ? new Post(always, null, own, post.path()) : post.fresh(own);
+        return post.links() == always ? new Post(always, own, post.path()) : post.fresh(own);
     }
 
     /** An exchange of all clients in any round. Messages travel over the links of the round in which they are sent. */
@@ -56,7 +56,7 @@ public final class RoundLinks {
                 reliable = outcome.network.channel().reliable();
         if (all && reliable && plan.mixing().constant() && outcome.network.equals(plan.network())) {
             if (always == null) always = new Links(outcome.delivery(), manager, type);
-            return new Post(always, null, own, outcome.path(exchange));
+            return new Post(always, own, outcome.path(exchange));
         }
         return post(outcome, clients, exchange, all || !reliable, previous, own);
     }
@@ -73,7 +73,7 @@ public final class RoundLinks {
                     Arrays.deepToString(W.weights()), same -> new Links(new Delivery(W, null, null), manager, type));
             if (byPair.size() < MOST_PAIRS) byPair.put(key, links);
         }
-        return new Post(links, null, owner, outcome.path(0));
+        return new Post(links, owner, outcome.path(0));
     }
 
     private Post post(RoundOutcome outcome, int[] clients, int exchange, boolean drawn, int previous, NDManager owner) {
@@ -82,14 +82,10 @@ public final class RoundLinks {
                 : Optional.empty();
         Optional<FaultDraws> faults = drawn ? Optional.of(outcome.faults(exchange)) : Optional.empty();
         return Post.of(
-                route -> outcome.delivery(
-                        clients,
-                        outcome.weights(clients, exchange, route),
-                        faults.map(FaultDraws::again),
-                        route,
-                        before),
+                (route, ofPhase) ->
+                        outcome.delivery(clients, outcome.weights(clients, exchange, route), ofPhase, route, before),
+                faults,
                 type,
-                faults.orElse(null),
                 owner,
                 outcome.path(exchange));
     }

@@ -53,19 +53,14 @@ public abstract sealed class RoundOutcome permits GossipRound, ServerRound, Pair
     /** Whether the gradients of a client are computed. */
     public abstract boolean computes(int client);
 
-    /** Whether a client is present, and no server has lost its upload. Otherwise it counts as absent. */
-    public boolean contributes(int client) {
-        return present(client);
-    }
-
-    /** What {@link grapevine.core.Messages#participating} says of a client. */
-    public boolean participates(int client) {
-        return contributes(client);
-    }
-
-    /** Whether the round has a server that gets no upload. */
+    /** Whether the round has a server that gets none of the first uploads. */
     public boolean unanswered() {
         return false;
+    }
+
+    /** The clients that a server has drawn, and that leave after their download; in ascending order. */
+    public int[] dropouts() {
+        return new int[0];
     }
 
     /**
@@ -94,11 +89,16 @@ public abstract sealed class RoundOutcome permits GossipRound, ServerRound, Pair
         return IntStream.range(0, plan.clients()).filter(this::present).toArray();
     }
 
-    /** What becomes of the models that all clients send in the round's first exchange. */
+    /** What becomes of the models that all clients send first in this round. */
     public final Delivery delivery() {
+        return delivery(0);
+    }
+
+    /** The same for any phase of the first exchange. */
+    final Delivery delivery(int phase) {
         int[] all = IntStream.range(0, plan.clients()).toArray();
-        Optional<FaultDraws> faults =
-                Optional.of(faults(0)).filter(any -> !network.channel().reliable());
+        Optional<FaultDraws> faults = Optional.of(faults(0).inPhase(phase))
+                .filter(any -> !network.channel().reliable());
         return delivery(all, weights(all, 0, Route.MODELS), faults, Route.MODELS, Optional.empty());
     }
 

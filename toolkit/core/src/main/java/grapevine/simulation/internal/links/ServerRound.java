@@ -12,16 +12,20 @@ import java.util.BitSet;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A round with a server. Only its participants compute, and all uploads of one of them arrive or are lost together. */
+/** A round with a server. Only its participants compute. */
 final class ServerRound extends RoundOutcome {
     private final boolean[] present;
-    private final BitSet arriving = new BitSet();
 
     ServerRound(RunPlan plan, RoundNetwork network, int round) {
         super(plan, network, round);
         present = network.mixing().participating(plan.streams(), round, 0);
-        FaultDraws faults = faults(0);
+    }
+
+    /** The clients whose uploads arrive under the faults of a phase. */
+    private BitSet arriving(FaultDraws faults) {
+        BitSet arriving = new BitSet();
         for (int i = 0; i < present.length; i++) if (present[i] && !faults.drops(FaultDraws.SERVER, i)) arriving.set(i);
+        return arriving;
     }
 
     @Override
@@ -34,14 +38,21 @@ final class ServerRound extends RoundOutcome {
         return present[client];
     }
 
+    /** A buffer draws only clients that stay, and a protocol counts its own messages. */
     @Override
-    public boolean contributes(int client) {
-        return arriving.get(client);
+    public int[] dropouts() {
+        MixingSchedule mixing = network.mixing();
+        if (mixing.availability().churn() == 0 || plan.timing().buffer() > 0 || !plan.hasOwnServer()) return new int[0];
+        double start = mixing.inTrace(round);
+        return Arrays.stream(mixing.drawn(plan.streams(), round, start))
+                .filter(mixing.online(round, start))
+                .filter(mixing.available(plan.streams(), round, start).negate())
+                .toArray();
     }
 
     @Override
     public boolean unanswered() {
-        return arriving.isEmpty();
+        return arriving(faults(0)).isEmpty();
     }
 
     /** A server's clients do not wait for each other. */
@@ -64,7 +75,7 @@ final class ServerRound extends RoundOutcome {
     Delivery delivery(
             int[] clients, MixingMatrix W, Optional<FaultDraws> faults, Route route, Optional<RoundOutcome> previous) {
         Delivery uploads = new ServerDelivery(W);
-        if (faults.isPresent()) uploads.loseUploads(row -> !contributes(clients[row]));
+        faults.map(this::arriving).ifPresent(arriving -> uploads.loseUploads(row -> !arriving.get(clients[row])));
         return uploads;
     }
 }

@@ -121,11 +121,6 @@ public final class ClientMemory {
             return shared.isPresent() && shared.get().part().isWhole();
         }
 
-        /** Whether one of some clients has written anything. */
-        public boolean changedBy(IntPredicate clients) {
-            return changed.keySet().stream().anyMatch(key -> key.owner != NOBODY && clients.test(key.owner));
-        }
-
         /** Keeps what the server and some of the clients have written. */
         public void commit(IntPredicate keeping) {
             changed.forEach((key, value) -> {

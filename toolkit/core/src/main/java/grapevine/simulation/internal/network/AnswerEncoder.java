@@ -24,7 +24,8 @@ import java.util.function.IntToLongFunction;
  *   an update:    u = a - x + e,         clients get x + Q(u),    e &lt;- u - Q(u)    (2)
  * </pre>
  *
- * <p>The residual e is kept only for a compression that remembers, as it is for uploads.
+ * <p>The residual e is kept only for a compression that remembers, as it is for uploads. The mean of models is an update of
+ * the clients' copy, whose residual is always kept; that is (1) again.
  *
  * @param name tells it apart from the server's other arrays
  * @param receiver a client, or {@link MessageId#ALL}
@@ -36,21 +37,69 @@ public record AnswerEncoder(Exchange exchange, String name, int receiver, Messag
 
     /** Sends a model by (1). Without a copy from an earlier message or from the start, it is sent in full. */
     public Answer model(NDArray A, Optional<NDArray> start) {
+        return model(A, start, false);
+    }
+
+    /** The same, but if the model is {@code unchanged} since its message was {@linkplain #prepared prepared}, that one is sent. */
+    public Answer model(NDArray A, Optional<NDArray> start, boolean unchanged) {
         if (!compresses(A)) return new Answer(A, client -> full(A));
-        Optional<NDArray> known = kept("copy", A).or(() -> start);
-        NDArray sent = known.map(w -> compressed(new Choco(compression(), 1), A, Optional.of(w)))
+        Optional<NDArray> copy = kept("copy", A);
+        int waiting = count(key("prepared", receiver));
+        if (waiting > 0) setCount(key("prepared", receiver), 0);
+        if (waiting > 0 && unchanged && copy.isPresent()) return new Answer(copy.get(), withMissed(A, false));
+        if (waiting > 0) withMissed(A, false);
+        return new Answer(built(A, start), withMissed(A, copy.isEmpty() && start.isEmpty()));
+    }
+
+    /**
+     * The copy that clients will have after the next message with a model, which is counted when it is sent.
+     *
+     * @param changed false if that message is to tell them nothing new
+     */
+    public NDArray prepared(NDArray A, Optional<NDArray> start, boolean changed) {
+        Optional<NDArray> copy = kept("copy", A).or(() -> start);
+        if (!compresses(A) || copy.isEmpty()) return A;
+        setCount(key("prepared", receiver), 1);
+        if (changed) return built(A, start);
+        keep("copy", copy.get());
+        return copy.get();
+    }
+
+    private NDArray built(NDArray A, Optional<NDArray> start) {
+        NDArray sent = kept("copy", A)
+                .or(() -> start)
+                .map(w -> A.contentEquals(w) ? w : w.add(ofModel(A.sub(w))))
                 .orElse(A);
         keep("copy", sent);
-        return new Answer(sent, withMissed(A, known.isEmpty()));
+        return sent;
+    }
+
+    /** What clients get of a mean of models that they have computed from their copy x. */
+    NDArray mean(NDArray A, NDArray x) {
+        if (!compresses(A)) return A;
+        NDArray change = A.sub(x), U = kept("residual", A).map(change::add).orElse(change), Q = ofModel(U);
+        keep("residual", U.sub(Q));
+        return x.add(Q);
+    }
+
+    /** Q(a - w) in (1). Its random numbers depend on how many came before it, and not on when or how it is sent. */
+    private NDArray ofModel(NDArray change) {
+        int number = count(key("built", receiver));
+        setCount(key("built", receiver), number + 1);
+        return rules(new Choco(compression(), 1))
+                .compressed(0, change, Optional.of(change.zerosLike()), row -> exchange.plan
+                        .streams()
+                        .of("model answer", number, change.size()));
     }
 
     /** What clients get of an update, by (2); x is 0 if it is empty. */
     public NDArray update(NDArray A, Optional<NDArray> x) {
         if (!compresses(A)) return A;
-        boolean feedsBack = compression().remembers();
+        boolean feedsBack = rules(compression()).remembers(0);
         NDArray change = x.map(A::sub).orElse(A),
                 U = feedsBack ? kept("residual", A).map(change::add).orElse(change) : change;
-        NDArray Q = compressed(compression(), U, feedsBack ? Optional.of(U.zerosLike()) : Optional.empty());
+        NDArray Q =
+                compressed(compression(), U, compression().remembers() ? Optional.of(U.zerosLike()) : Optional.empty());
         if (feedsBack) keep("residual", U.sub(Q));
         return x.map(Q::add).orElse(Q);
     }
@@ -89,16 +138,10 @@ public record AnswerEncoder(Exchange exchange, String name, int receiver, Messag
         return exchange.store.latest(key("start", receiver)).isPresent();
     }
 
-    /** A copy of what {@link #keepStart} got. */
-    public Optional<NDArray> start(NDManager owner) {
-        return exchange.store.latest(key("start", receiver)).flatMap(one -> Rows.shared(one.parts(), owner).stream()
+    /** A copy of the row that is kept under a word, such as "start". */
+    public Optional<NDArray> kept(String what, NDManager owner) {
+        return exchange.store.latest(key(what, receiver)).flatMap(one -> Rows.shared(one.parts(), owner).stream()
                 .findFirst());
-    }
-
-    /** The beginning of the note on an answer of which nothing is declared. */
-    public static String takenForModel(String message) {
-        return "does not say what its server sends as " + UsageRecorder.words(message)
-                + ", so that was compressed like a model, as its difference from the last one";
     }
 
     private Compression compression() {
@@ -138,7 +181,7 @@ public record AnswerEncoder(Exchange exchange, String name, int receiver, Messag
                 .map(one -> Rows.copies(one.parts(), like.getManager()).head());
     }
 
-    private void keep(String what, NDArray row) {
+    public void keep(String what, NDArray row) {
         exchange.store.put(key(what, receiver), new NDList(row));
     }
 

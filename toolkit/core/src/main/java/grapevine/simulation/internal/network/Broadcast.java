@@ -39,10 +39,20 @@ public final class Broadcast {
         this.shares = shares;
     }
 
-    /** The identity of the next message, which takes so many positions among those of the exchange. */
-    MessageId next(int positions) {
-        calls += positions;
-        return new MessageId(name, calls - positions);
+    /** The identity of the next message. */
+    MessageId next() {
+        return new MessageId(name, calls++);
+    }
+
+    /** The same with the faults of a phase, for one message. */
+    Broadcast at(int phase) {
+        return new Broadcast(
+                name,
+                now.at(phase),
+                arriving.map(post -> post.at(phase)),
+                before.map(post -> post.at(phase)),
+                known,
+                shares);
     }
 
     /** The copies of one call in the k-th list; none before its first message. */
@@ -58,6 +68,6 @@ public final class Broadcast {
 
     @SuppressWarnings("ReferenceEquality") // equals would compare the arrays
     boolean isCurrent(Post post) {
-        return post == now;
+        return post.sent() == now.sent();
     }
 }

@@ -16,7 +16,7 @@ import java.util.function.IntFunction;
 /**
  * The links that clients choose for a named message, and what they send over each.
  *
- * @param push whether senders choose their receivers, or receivers their senders
+ * @param push false for a pull, in which a client asks those that it chooses
  * @param choice the rows that the client of a row chooses
  * @param message what a sender, the first argument, sends to a receiver
  */
@@ -35,20 +35,22 @@ public record ChosenLinks(
         for (int row = 0; row < exchange.clients.length; row++) {
             if ((push ? links.outDegrees()[row] : links.senders[row].length - 1) == 0) continue;
             for (int other : chosen(exchange, row)) {
-                int sender = push ? row : other, receiver = push ? other : row;
-                if (links.links(receiver, sender)) {
-                    Envelope.of(id, sender, receiver, message.apply(sender, receiver), scope)
+                if (links.links(other, row) && (push || links.links(row, other))) {
+                    Envelope.of(id, row, other, message.apply(row, other), scope)
                             .ifPresent(all::add);
                     continue;
                 }
-                int from = exchange.clients[sender], to = exchange.clients[receiver], round = exchange.now.round();
+                int from = exchange.clients[row], to = exchange.clients[other], round = exchange.now.round();
                 if (from != to && whole.isEmpty())
                     whole = Optional.of(exchange.plan.mixing().graph(exchange.plan.streams(), round, (int)
                             exchange.now.path()[1]));
-                if (from == to || !whole.orElseThrow().neighbors(to).contains(from))
-                    throw new IllegalArgumentException(call() + " needs neighbours, got a message from client " + from
-                            + " to client " + to + " in round " + (round + 1)
-                            + "; choose among messages()." + (push ? "out" : "in") + "Neighbors(" + row + ")");
+                if (from == to
+                        || !whole.orElseThrow().neighbors(to).contains(from)
+                        || !(push || whole.get().neighbors(from).contains(to)))
+                    throw new IllegalArgumentException(call() + " needs neighbours"
+                            + (push ? "" : " with a link in each direction") + ", got a message from client " + from
+                            + " to client " + to + " in round " + (round + 1) + "; choose among messages()."
+                            + (push ? "out" : "in") + "Neighbors(" + row + ")");
             }
         }
         return all;

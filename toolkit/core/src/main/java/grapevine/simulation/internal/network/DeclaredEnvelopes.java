@@ -12,6 +12,8 @@ import grapevine.machine.internal.fusion.LazyCopy;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.cost.Traffic;
 import grapevine.simulation.internal.cost.Transfer;
+import grapevine.simulation.internal.links.Post;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -20,6 +22,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /** Messages for single receivers that each bring their own references, as those of an algorithm in phases do. */
 public final class DeclaredEnvelopes extends Envelopes {
@@ -29,7 +33,8 @@ public final class DeclaredEnvelopes extends Envelopes {
      * A message before it is sent. Clients are given by their rows; with a server, both are that of the client.
      *
      * @param parts arrays that never change
-     * @param reference gives that of a part, shape (1, p), if it has one
+     * @param reference gives that of a part, shape (1, p), if it has one that its receiver knows
+     * @param model whether a part is a model, which needs one
      * @param layouts by part, for a compression that asks for them
      * @param bytes of a server's answer, if its parts have been compressed
      */
@@ -38,17 +43,9 @@ public final class DeclaredEnvelopes extends Envelopes {
             int receiver,
             NDList parts,
             IntFunction<Optional<NDArray>> reference,
+            IntPredicate model,
             Map<Integer, Layout> layouts,
-            long bytes) {
-        public Draft(
-                int sender,
-                int receiver,
-                NDList parts,
-                IntFunction<Optional<NDArray>> reference,
-                Map<Integer, Layout> layouts) {
-            this(sender, receiver, parts, reference, layouts, 0);
-        }
-    }
+            long bytes) {}
 
     /**
      * What became of the messages.
@@ -94,7 +91,31 @@ public final class DeclaredEnvelopes extends Envelopes {
 
     /** Sends them through the pipeline. */
     public Outcome send() {
-        return Pipeline.pass(this, Outcome::new);
+        return Pipeline.pass(this, (sent, arrived) -> new Outcome(sent, stepped(sent, arrived)));
+    }
+
+    /** Takes over the messages with this name that all clients have sent to all neighbours, and that are still in transit. */
+    public DeclaredEnvelopes afterRows(List<Shape> shapes) {
+        List<Kept> all = new ArrayList<>();
+        for (Post post : exchange.memory.of(id.name()).inTransit()) {
+            NDList rows = Rows.copies(
+                    KeptMessage.of(post.sent().get(0), exchange.plan).parts(), scope);
+            boolean same = rows.size() == shapes.size()
+                    && IntStream.range(0, rows.size())
+                            .allMatch(part ->
+                                    rows.get(part).size(1) == shapes.get(part).size());
+            List<Envelope> sent = new ArrayList<>();
+            for (int j = 0; j < exchange.clients.length; j++)
+                for (int i : post.links().receivers().get(j)) {
+                    NDList own = Rows.windows(rows, j, scope);
+                    sent.add(new Envelope(id, j, i, own, same ? shapes : List.of(own.getShapes()), 0));
+                }
+            all.addAll(queue().posted(
+                            new Forgery(exchange, rules, post).ofEnvelopes(sent, (one, part) -> Optional.empty()),
+                            post));
+        }
+        takenOver = all;
+        return this;
     }
 
     @Override
@@ -105,8 +126,13 @@ public final class DeclaredEnvelopes extends Envelopes {
     }
 
     @Override
-    Optional<NDArray> referenceOfUpload(Envelope one, int part) {
-        return exchange.plan.measuresUpdates() ? referenceOfSender(one, part) : Optional.empty();
+    PartReference referenceOfUpload(Envelope one, int part) {
+        if (!exchange.references.measured) return PartReference.ZERO;
+        Optional<NDArray> known = referenceOfSender(one, part);
+        boolean model = Objects.requireNonNull(drafts.get(List.of(one.sender(), one.receiver())))
+                .model
+                .test(part);
+        return known.isEmpty() && model ? exchange.serverReferences().ofLastUpload(one, part) : PartReference.of(known);
     }
 
     @Override
@@ -135,16 +161,20 @@ public final class DeclaredEnvelopes extends Envelopes {
      *
      * @param rows shape (k, p)
      * @param senders their clients; the reference of the first is the centre
-     * @param ownModels whether they are models that the server has not sent in this round, which may all have other references
+     *
      */
-    public NDArray defendedAtServer(int part, NDArray rows, double[] weights, int[] senders, boolean ownModels) {
+    public NDArray defendedAtServer(int part, NDArray rows, double[] weights, int[] senders) {
         int row = Arrays.binarySearch(exchange.clients, senders[0]);
         Optional<NDArray> around = exchange.plan.consensus().promises().contains(Promise.OWN_LIKE_OTHERS)
                 ? Optional.empty()
-                : ownModels
-                        ? Optional.of(exchange.run.localColumns().shared(exchange.run.serverModel(rows.getManager())))
-                        : reference(row, row, part)
-                                .or(() -> Optional.of(rows.get(Rows.at(0)).zerosLike()));
+                : reference(row, row, part)
+                        .or(() -> Optional.of(
+                                        exchange.run.localColumns().shared(exchange.run.serverModel(rows.getManager())))
+                                .filter(model -> Objects.requireNonNull(drafts.get(List.of(row, row)))
+                                                .model
+                                                .test(part)
+                                        && model.size(1) == rows.size(1)))
+                        .or(() -> Optional.of(rows.get(Rows.at(0)).zerosLike()));
         return Mixer.centred(
                 exchange,
                 id,

@@ -3,10 +3,12 @@ package grapevine.simulation.internal.network;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
+import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import grapevine.core.Records;
 import grapevine.machine.internal.fusion.Fusion;
 import grapevine.simulation.internal.cost.Traffic;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +38,11 @@ public record Envelope(MessageId id, int sender, int receiver, NDList rows, List
 
     private static NDArray shaped(NDArray part, Shape shape) {
         return part.getShape().equals(shape) ? part : part.reshape(shape);
+    }
+
+    /** The one byte that stands for a message without arrays. MXNet's {@code ones} lacks this type. */
+    public static NDArray signal(NDManager owner) {
+        return owner.create(ByteBuffer.wrap(new byte[] {1}), new Shape(1), DataType.INT8);
     }
 
     Envelope with(NDList others) {

@@ -9,6 +9,7 @@ import grapevine.checkpoint.internal.SavedNetwork.Use;
 import grapevine.core.MessageKind;
 import grapevine.core.MessageReference;
 import grapevine.core.Messages.Message;
+import grapevine.simulation.internal.cost.Traffic;
 import grapevine.simulation.internal.cost.Transfer;
 import grapevine.simulation.internal.links.Delivery;
 import grapevine.simulation.internal.links.Post;
@@ -16,10 +17,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -32,6 +35,8 @@ public class Envelopes implements Pipeline.Payload<List<Envelope>, List<Envelope
     private final Transfer.Leg leg;
     private final List<Envelope> made;
     private final Map<Integer, List<PartReference>> ofUploads = new HashMap<>(); // by sender
+    private final Set<List<Integer>> firstOnLink = new HashSet<>(); // by sender and receiver
+    List<Kept> takenOver = List.of(); // messages of the same name that went to all neighbours, and are in transit
 
     /** @param scope owns what is computed for them */
     Envelopes(
@@ -58,17 +63,14 @@ public class Envelopes implements Pipeline.Payload<List<Envelope>, List<Envelope
         if (leg == Transfer.Leg.BETWEEN_CLIENTS && exchange.plan.channel().compress() == null) return made;
         if (leg == Transfer.Leg.TO_SERVER)
             return made.stream().map(one -> upload(one, encoder(one))).toList();
-        boolean[] linked = exchange.now.links().linked();
-        return made.stream()
-                .map(one -> toNeighbour(one, encoder(one), linked[one.sender()]))
-                .toList();
+        return made.stream().map(one -> toNeighbour(one, encoder(one))).toList();
     }
 
     MessageEncoder encoder(Envelope one) {
         return new MessageEncoder(exchange, rules);
     }
 
-    /** A part is an update if it has a reference. Kinds other than counters may have been meant for an upload of the same name. */
+    /** A part is an update if its reference or its kind says so. */
     Envelope answer(Envelope one) {
         NDList rows = new NDList();
         MessageSpec spec = rules.spec();
@@ -77,21 +79,16 @@ public class Envelopes implements Pipeline.Payload<List<Envelope>, List<Envelope
         if (!spec.references().isEmpty()) spec.of().check(one.parts(), exchange.clients.length, false);
         for (NDArray A : one.rows()) {
             int part = rows.size();
-            boolean counter = spec.kinds().size() == one.rows().size() && spec.kind(part) == MessageKind.COUNTER;
+            MessageKind kind = spec.kinds().size() == one.rows().size() ? spec.kind(part) : MessageKind.MODEL;
             var encoder = new AnswerEncoder(
                     exchange,
                     "array " + part + " " + id.name(),
                     client,
-                    counter ? MessageKind.COUNTER : MessageKind.MODEL,
+                    kind == MessageKind.POSITIVE ? MessageKind.MODEL : kind,
                     Optional.empty());
             Optional<MessageReference> declared = spec.of().reference(part, A);
-            if (declared.isEmpty() && !counter)
-                exchange.usage()
-                        .assumed(
-                                AnswerEncoder.takenForModel(id.name())
-                                        + ". If it is one, declare relativeTo(MessageReference.LAST_EXCHANGE), and otherwise MessageReference.ZERO");
-            if (declared.filter(known -> known != MessageReference.LAST_EXCHANGE)
-                    .isPresent()) {
+            if (declared.map(known -> known != MessageReference.LAST_EXCHANGE)
+                    .orElse(kind == MessageKind.SHARES || kind == MessageKind.VALUES)) {
                 rows.add(encoder.update(
                         A, exchange.references.givenRow(one, part, MessageRules.ofInbox(exchange.plan, spec.of()))));
                 bytes += encoder.bytes(A);
@@ -106,13 +103,15 @@ public class Envelopes implements Pipeline.Payload<List<Envelope>, List<Envelope
 
     private Envelope upload(Envelope one, MessageEncoder encoder) {
         List<PartReference> references = IntStream.range(0, one.rows().size())
-                .mapToObj(part -> PartReference.of(referenceOfUpload(one, part)))
+                .mapToObj(part -> referenceOfUpload(one, part))
                 .toList();
         ofUploads.put(one.sender(), references);
-        return one.as(encoder.upload(id, one.rows(), references, new int[] {exchange.clients[one.sender()]}));
+        Envelope sent = one.as(encoder.upload(id, one.rows(), references, new int[] {exchange.clients[one.sender()]}));
+        exchange.serverReferences().uploaded(sent, references);
+        return sent;
     }
 
-    Optional<NDArray> referenceOfUpload(Envelope one, int part) {
+    PartReference referenceOfUpload(Envelope one, int part) {
         return exchange.serverReferences().ofUpload(one, part, rules);
     }
 
@@ -122,28 +121,17 @@ public class Envelopes implements Pipeline.Payload<List<Envelope>, List<Envelope
 
     /** Notes a server's message, to which uploads may be relative. */
     void answered(Envelope one) {
-        exchange.serverReferences().answered(one);
+        exchange.serverReferences().answered(one, rules.spec());
     }
 
-    private Envelope toNeighbour(Envelope one, MessageEncoder encoder, boolean linked) {
+    private Envelope toNeighbour(Envelope one, MessageEncoder encoder) {
+        StoreKey copy = id.key(Use.COPY, exchange.clients[one.sender()], exchange.clients[one.receiver()]);
         boolean remembers = exchange.plan.channel().remembers();
-        NDList known = remembers ? known(one) : new NDList();
-        int[] sender = {exchange.clients[one.sender()]};
-        Envelope sent =
-                one.as(encoder.toNeighbours(one.id(), one.rows(), known, sender, exchange.clients[one.receiver()]));
-        boolean stays = !linked && !known.isEmpty();
-        if (remembers) exchange.store.put(placeOfCopy(one), stays ? known : sent.rows());
+        NDList known = remembers ? exchange.store.parts(copy, scope) : new NDList();
+        Envelope sent = one.as(encoder.toNeighbours(id, one.rows(), known, new int[] {exchange.clients[one.sender()]}));
+        if (remembers) exchange.store.put(copy, sent.rows());
+        if (known.isEmpty()) firstOnLink.add(List.of(one.sender(), one.receiver()));
         return sent;
-    }
-
-    /** Where the receiver's compressed copy of a message is kept. */
-    StoreKey placeOfCopy(Envelope one) {
-        return id.key(Use.COPY, exchange.clients[one.sender()], exchange.clients[one.receiver()]);
-    }
-
-    /** The receiver's copy before a message. */
-    NDList known(Envelope one) {
-        return exchange.store.parts(placeOfCopy(one), scope);
     }
 
     @Override
@@ -159,11 +147,10 @@ public class Envelopes implements Pipeline.Payload<List<Envelope>, List<Envelope
                         (one, part) -> leg == Transfer.Leg.TO_SERVER
                                 ? Objects.requireNonNull(ofUploads.get(one.sender()))
                                         .get(part)
-                                        .rows()
+                                        .ofAttack(exchange.plan)
                                 : referenceOfSender(one, part));
     }
 
-    /** A message for which there is no link is not sent. */
     @Override
     public void count(List<Envelope> sent) {
         Delivery links = exchange.now.links().delivery();
@@ -171,10 +158,22 @@ public class Envelopes implements Pipeline.Payload<List<Envelope>, List<Envelope
             exchange.log.ifPresent(log -> log.details.sent(id.name(), exchange.clients, sent, exchange.now));
         List<Transfer.Size> sizes = new ArrayList<>();
         for (Envelope one : sent)
-            if (leg != Transfer.Leg.BETWEEN_CLIENTS || links.links(one.receiver(), one.sender()))
-                sizes.add(new Transfer.Size(one.sender(), one.receiver(), one.bytes()));
+            sizes.add(
+                    leg == Transfer.Leg.BETWEEN_CLIENTS && rules.resends(one.rows())
+                            ? new Backlog(exchange, id, Traffic.bytes(one.rows()))
+                                    .toOne(
+                                            one.sender(),
+                                            one.receiver(),
+                                            one.bytes(),
+                                            firstOnLink.contains(List.of(one.sender(), one.receiver())))
+                            : new Transfer.Size(one.sender(), one.receiver(), one.bytes()));
         if (leg == Transfer.Leg.BETWEEN_CLIENTS) exchange.traffic.between(links, sizes);
         else exchange.traffic.add(links, leg, sizes);
+        if (leg != Transfer.Leg.TO_SERVER || sent.isEmpty()) return;
+        exchange.uploaded(false);
+        if (sent.stream()
+                .anyMatch(one -> MessageEncoder.needsAcknowledgement(rules, one.rows(), ofUploads.get(one.sender()))))
+            exchange.acknowledgeLast();
     }
 
     @Override
@@ -189,9 +188,43 @@ public class Envelopes implements Pipeline.Payload<List<Envelope>, List<Envelope
         return arrived;
     }
 
-    Collection<Kept> betweenClients(List<Envelope> sent) {
-        MessageQueue queue = queue();
-        return queue.delivered(id, queue.posted(sent, exchange.now), one -> true);
+    private Collection<Kept> betweenClients(List<Envelope> sent) {
+        return exchange.run.transport().relayed(exchange, sent, () -> {
+            List<Kept> posted = new ArrayList<>(takenOver);
+            posted.addAll(queue().posted(sent, exchange.now));
+            return queue().delivered(id, posted);
+        });
+    }
+
+    /**
+     * What has arrived, with CHOCO's step in the models of clients that have sent each other theirs. A receiver with the model A,
+     * of which its neighbour has the copy S, gets A + gamma (S' - S) for the neighbour's S'. So any mean keeps the sum of both.
+     *
+     * @param sent the messages after compression
+     */
+    Collection<Kept> stepped(List<Envelope> sent, Collection<Kept> arrived) {
+        if (!id.named() || IntStream.range(0, rules.kinds().size()).noneMatch(rules::correctsReceived)) return arrived;
+        Map<List<Integer>, Integer> places = new HashMap<>();
+        for (Envelope one : sent)
+            places.put(List.of(exchange.clients[one.sender()], exchange.clients[one.receiver()]), places.size());
+        return arrived.stream()
+                .map(one -> {
+                    Integer back = places.get(List.of(one.receiver(), one.sender()));
+                    if (back == null
+                            || !Arrays.equals(
+                                    made.get(back).parts().getShapes(),
+                                    one.parts().getShapes())) return one;
+                    NDList A = made.get(back).parts(), S = sent.get(back).parts(), parts = new NDList(one.parts());
+                    for (int part = 0; part < parts.size(); part++)
+                        if (rules.correctsReceived(part) && rules.compresses(part, A.get(part), false))
+                            parts.set(
+                                    part,
+                                    parts.get(part)
+                                            .mul(rules.step())
+                                            .add(A.get(part).sub(S.get(part).mul(rules.step()))));
+                    return one.with(parts);
+                })
+                .toList();
     }
 
     public MessageQueue queue() {

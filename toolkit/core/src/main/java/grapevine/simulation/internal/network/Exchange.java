@@ -4,15 +4,15 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
 import grapevine.core.Consensus;
+import grapevine.core.MessageKind;
 import grapevine.core.Messages.Message;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.cost.Traffic;
 import grapevine.simulation.internal.cost.Transfer;
+import grapevine.simulation.internal.links.Delivery;
 import grapevine.simulation.internal.links.Links;
 import grapevine.simulation.internal.links.Post;
 import grapevine.simulation.internal.links.RoundOutcome;
-import grapevine.simulation.internal.network.ObservedReferences.Assumption;
-import grapevine.simulation.internal.network.ObservedReferences.Guess;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
@@ -33,7 +32,7 @@ public final class Exchange implements Network {
     final RunPlan plan;
     final int[] clients;
     final RoundOutcome outcome;
-    final Post now;
+    Post now; // with the faults of this phase
     final Traffic traffic;
     final MessageStore.Changes store;
     final NetworkMemory<?> memory;
@@ -43,7 +42,13 @@ public final class Exchange implements Network {
     private final Map<String, Broadcast> byName = new LinkedHashMap<>();
     private final List<String> unnamed = new ArrayList<>();
     private final List<String> names = new ArrayList<>();
-    private int peerCalls;
+    private int peerCalls, phases;
+    private Optional<Delivery> uploads = Optional.empty(); // the last ones
+    private int lastUpload; // its position in the traffic
+    private boolean reached, missedMix; // whether any upload has reached a server, and whether none of some mix has
+
+    /** The component of the state that the next message to all neighbours begins with, unless that is the models. */
+    public Optional<String> fromState = Optional.empty();
 
     /**
      * The clients' models without their local layers, in a manager that lives as long as the step; asked only if needed.
@@ -110,13 +115,19 @@ public final class Exchange implements Network {
     }
 
     private DenseRows rows(NDList parts, MessageRules rules) {
-        return new DenseRows(this, toAll(id(rules).name()), parts, rules);
+        Broadcast way = toAll(id(rules).name());
+        return new DenseRows(this, way.at(Math.max(0, phases - 1)), way.next().as(rules.spec()), parts, rules);
     }
 
     @Override
     public List<List<Message>> relay(
             BiFunction<Integer, Integer, NDList> message, MessageRules rules, NDManager scope) {
-        return inboxes(RelayedEnvelopes.of(this, rules, message, scope));
+        MessageId id = toAll(MessageId.UNNAMED).next();
+        sending(id, () -> "relayed");
+        if (plan.keepsBroadcasts()) now.sent().add(new NDList());
+        var all = new ChosenLinks(true, row -> now.links().receivers().get(row), message);
+        return inboxes(
+                new Envelopes(this, rules, id, Transfer.Leg.BETWEEN_CLIENTS, all.envelopes(this, id, scope), scope));
     }
 
     @Override
@@ -124,8 +135,33 @@ public final class Exchange implements Network {
         if (!run.transport().simulated()) throw PeerRules.chosenMessages(plan, "calls " + links.call());
         MessageId id = id(rules);
         traffic.chosen = true;
-        return inboxes(
-                new Envelopes(this, rules, id, Transfer.Leg.BETWEEN_CLIENTS, links.envelopes(this, id, scope), scope));
+        return inboxes(new Envelopes(
+                this,
+                rules,
+                id,
+                Transfer.Leg.BETWEEN_CLIENTS,
+                (links.push() ? links : requested(links, id, scope)).envelopes(this, id, scope),
+                scope));
+    }
+
+    /** Sends the requests of a pull, of one byte each, and returns the links over which those that arrive are answered. */
+    private ChosenLinks requested(ChosenLinks pull, MessageId id, NDManager scope) {
+        MessageRules rules = MessageRules.ofInbox(
+                plan, MessageSpec.UNDECLARED.named("request for " + id.name()).of(MessageKind.COUNTER));
+        NDList request = new NDList(Envelope.signal(scope));
+        MessageId asking = id(rules);
+        List<Envelope> requests =
+                new ChosenLinks(false, pull.choice(), (i, j) -> request).envelopes(this, asking, scope);
+        List<List<Message>> asked =
+                inboxes(new Envelopes(this, rules, asking, Transfer.Leg.BETWEEN_CLIENTS, requests, scope));
+        beginPhase();
+        return new ChosenLinks(
+                true,
+                row -> asked.get(row).stream()
+                        .map(Message::sender)
+                        .filter(other -> now.links().delivery().links(other, row))
+                        .toList(),
+                pull.message());
     }
 
     @Override
@@ -152,7 +188,7 @@ public final class Exchange implements Network {
     }
 
     private static List<List<Message>> inboxes(Envelopes envelopes) {
-        return Pipeline.pass(envelopes, (sent, arrived) -> envelopes.inboxes(arrived));
+        return Pipeline.pass(envelopes, (sent, arrived) -> envelopes.inboxes(envelopes.stepped(sent, arrived)));
     }
 
     /** The identity of a named message, whose name is noted. */
@@ -182,7 +218,40 @@ public final class Exchange implements Network {
 
     @Override
     public boolean reachesServer() {
-        return now.links().delivery().served;
+        return uploads.map(last -> last.served)
+                .orElseGet(() -> now.links().delivery().graph().participants() > 0);
+    }
+
+    @Override
+    public void beginPhase() {
+        now = now.at(phases++);
+    }
+
+    /** The last call has sent uploads. Those of a mix are answered with their mean. */
+    void uploaded(boolean mix) {
+        uploads = Optional.of(now.links().delivery());
+        lastUpload = traffic.lastCall() - (mix ? 1 : 0);
+        reached |= reachesServer();
+        missedMix |= mix && !reachesServer();
+    }
+
+    public boolean hasUploaded() {
+        return uploads.isPresent();
+    }
+
+    /** Whether the client of a row takes part, and its last upload was not dropped. */
+    public boolean reachedServer(int row) {
+        return outcome.present(clients[row]) && !uploads.orElseThrow().dropped(0, row);
+    }
+
+    /** Whether a server has got none of the uploads, or none for one of its means. */
+    public boolean leftUnanswered() {
+        return missedMix || (hasUploaded() && !reached);
+    }
+
+    /** The senders of the last uploads learn whether these have arrived, which costs nothing if none can be dropped. */
+    public void acknowledgeLast() {
+        if (plan.channel().drop() > 0) traffic.acknowledge(lastUpload);
     }
 
     @Override
@@ -232,9 +301,14 @@ public final class Exchange implements Network {
         return post.round() == outcome.round() ? outcome : RoundOutcome.of(plan, post.round());
     }
 
-    /** The rows whose clients take part in this round, and whose uploads arrive if there is a server. */
+    /** The rows whose clients take part, and whose uploads of this phase arrive if there is a server. */
     IntStream contributing() {
-        return IntStream.range(0, clients.length).filter(row -> outcome.contributes(clients[row]));
+        return IntStream.range(0, clients.length).filter(this::contributes);
+    }
+
+    boolean contributes(int row) {
+        return outcome.present(clients[row])
+                && !(plan.served() && now.links().delivery().dropped(0, row));
     }
 
     /** Notes what a message looks like, in case it could be taken for another. */
@@ -252,33 +326,6 @@ public final class Exchange implements Network {
     /** The exchange took place. */
     public void commit() {
         store.commit();
-        memory.pattern.named(names);
-        memory.pattern.ended(unnamed, now.round());
-    }
-
-    @Override
-    public boolean judgesMessages() {
-        return usage().mayGuess()
-                && (memory.history.keepsReferences() || plan.attackers() != null || plan.defendsAtServer());
-    }
-
-    @Override
-    public void moved(LocalMove move) {
-        references.move = Optional.of(move);
-    }
-
-    /** Whether an option acts differently on models than on other arrays in this exchange. */
-    public boolean tellsModelsApart() {
-        return references.areRead() || plan.compressesBetweenClients();
-    }
-
-    /** What the rows A of an undeclared part of a named message are taken for, if their senders began at X. */
-    public Assumption guessed(MessageSpec spec, int part, NDArray A, NDArray X, List<LocalMove> moves) {
-        return references.guessed(new MessageId(spec.name(), 0).as(spec), part, A, X, moves, OptionalInt.empty());
-    }
-
-    /** Notes an undeclared part of a named message that fits none of its senders' networks. */
-    public void guessedNoModel(MessageSpec spec, int part) {
-        usage().guessed(new MessageId(spec.name(), 0).as(spec), part, new Guess(Assumption.NO_MODEL, true));
+        memory.pattern.ended(unnamed, names);
     }
 }

@@ -16,7 +16,7 @@ public interface ExchangeContext {
 
     LocalColumns localColumns();
 
-    /** The model that a server sent last, shape (1, d); before that, the mean of the clients' models. */
+    /** The model that a server sent last, shape (1, d); before that, the model of client 0. */
     NDArray serverModel(NDManager owner);
 
     /** The network of a round, which may lie before a fork. */

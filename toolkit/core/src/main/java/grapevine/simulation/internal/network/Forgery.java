@@ -1,28 +1,40 @@
 package grapevine.simulation.internal.network;
 
+import static grapevine.core.Records.require;
+
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
+import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.index.NDIndex;
 import ai.djl.ndarray.types.DataType;
+import ai.djl.ndarray.types.Shape;
 import grapevine.core.Attack;
+import grapevine.core.LinkAttack;
+import grapevine.core.Messages;
 import grapevine.graph.RoundContext;
+import grapevine.graph.Topology;
 import grapevine.machine.internal.fusion.Fusion;
 import grapevine.machine.internal.rows.RowCopies;
 import grapevine.simulation.internal.Rows;
+import grapevine.simulation.internal.links.Delivery;
 import grapevine.simulation.internal.links.Post;
 import grapevine.simulation.internal.links.RoundOutcome;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -33,6 +45,7 @@ record Forgery(Exchange exchange, MessageRules rules, Post post) {
      *
      * @param reference from which the updates in the rows are measured; empty if they are forged as they are
      * @param senders the exchange's row of each one's sender
+     * @param receivers the row of each one's receiver, for a {@link LinkAttack}
      * @param start the models of the exchange's rows before the round, if the attack takes a context
      */
     private record Block(
@@ -41,6 +54,7 @@ record Forgery(Exchange exchange, MessageRules rules, Post post) {
             NDArray rows,
             Optional<NDArray> reference,
             int[] senders,
+            int[] receivers,
             Optional<NDArray> start) {}
 
     private record Group(MessageId id, int part, long size, DataType type) {}
@@ -59,15 +73,15 @@ record Forgery(Exchange exchange, MessageRules rules, Post post) {
         return row -> attackers.get(exchange.clients[row]);
     }
 
-    /** Whether an attack sees a row. A client whose upload is dropped counts as absent, so its row may hold anything. */
+    /** Whether an attack sees a row: it sees all that is sent, and cannot know what will be dropped. */
     private IntPredicate seen() {
         RoundOutcome then = exchange.outcome(post);
-        return row -> then.contributes(exchange.clients[row]);
+        return row -> then.present(exchange.clients[row]);
     }
 
     /** The parts of a message to all neighbours. */
     NDList ofRows(MessageId id, KeptMessage message) {
-        if (!active()) return message.parts();
+        if (!active() || byLink()) return message.parts();
         IntPredicate attacks = attacks();
         int[] all = IntStream.range(0, exchange.clients.length).toArray(),
                 present = Arrays.stream(all).filter(seen()).toArray(),
@@ -80,10 +94,35 @@ record Forgery(Exchange exchange, MessageRules rules, Post post) {
                     ? Optional.empty()
                     : Optional.of(message.references().get(part));
             forged.add(forged(
-                    new Block(id, part, message.parts().get(part), reference, all, message.start()),
+                    new Block(id, part, message.parts().get(part), reference, all, all, message.start()),
                     attacking,
                     honest));
         }
+        return forged;
+    }
+
+    /** Whether the attackers send each neighbour something else. */
+    private boolean byLink() {
+        return plan().attackers().underlying() instanceof LinkAttack && !plan().served();
+    }
+
+    /** What the attackers of a {@link LinkAttack} send in place of a message to all neighbours, by receiver and sender. */
+    Map<List<Integer>, NDList> ofLinks(MessageId id, KeptMessage message) {
+        if (!byLink()) return Map.of();
+        NDList parts = Rows.read(message.parts());
+        NDManager scope = parts.head().getManager();
+        IntPredicate attacks = attacks();
+        List<Envelope> sent = new ArrayList<>();
+        for (int j = 0; j < exchange.clients.length; j++)
+            for (int i : attacks.test(j) ? post.links().receivers().get(j) : List.of(j))
+                sent.add(new Envelope(id, j, i, Rows.windows(parts, j, scope), List.of(), 0));
+        Map<List<Integer>, NDList> forged = new LinkedHashMap<>();
+        for (Envelope one : ofEnvelopes(
+                sent,
+                (one, part) -> message.references().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(Rows.window(message.references().get(part), one.sender(), scope))))
+            if (attacks.test(one.sender())) forged.put(List.of(one.receiver(), one.sender()), one.rows());
         return forged;
     }
 
@@ -124,7 +163,15 @@ record Forgery(Exchange exchange, MessageRules rules, Post post) {
                             references.isEmpty() ? Optional.empty() : Optional.of(NDArrays.concat(references));
                     NDArray made = forged(
                             new Block(
-                                    group.id(), part, NDArrays.concat(rows), from, senders, exchange.startForAttack()),
+                                    group.id(),
+                                    part,
+                                    NDArrays.concat(rows),
+                                    from,
+                                    senders,
+                                    messages.stream()
+                                            .mapToInt(Envelope::receiver)
+                                            .toArray(),
+                                    exchange.startForAttack()),
                             attacking,
                             honest);
                     for (int k : attacking) messages.get(k).rows().set(part, made.get(Rows.at(k)));
@@ -164,7 +211,13 @@ record Forgery(Exchange exchange, MessageRules rules, Post post) {
         Attack attack = plan().attackers().attack();
         return rules.forged(block.part, block.rows, rows -> {
             NDArray all = Fusion.read(rows), seen = reference.map(all::sub).orElse(all), own = pick(seen, attacking);
-            NDArray sent = attack.forge(own.duplicate(), pick(seen, honest), start.orElse(null), at);
+            NDArray given = own.duplicate(),
+                    sent =
+                            plan().attackers().underlying() instanceof LinkAttack each
+                                    ? linkByLink(each, block, seen, attacking, honest, path)
+                                    : attack.forge(given, pick(seen, honest), start.orElse(null), at);
+            if (sent == given && reference.isPresent() && sent.contentEquals(own))
+                return rows; // without the rounding of x + (y - x)
             if (sent == null || !sent.getShape().equals(own.getShape()))
                 throw new IllegalArgumentException("attack(clients, attack) needs rows of shape " + own.getShape()
                         + " from " + attack + ", got " + (sent == null ? null : sent.getShape()));
@@ -174,6 +227,41 @@ record Forgery(Exchange exchange, MessageRules rules, Post post) {
             Rows.write(arrives, reference.isEmpty() ? sent : sent.add(pick(reference.get(), attacking)), attacking);
             return arrives;
         });
+    }
+
+    private NDArray linkByLink(
+            LinkAttack attack, Block block, NDArray seen, int[] attacking, int[] honest, long[] path) {
+        int[] clients = exchange.clients;
+        Map<Integer, NDArray> messages = new TreeMap<>();
+        IntStream.concat(IntStream.of(honest), IntStream.of(attacking))
+                .forEach(k -> messages.put(clients[block.senders[k]], pick(seen, k)));
+        Topology graph = exchange.run.network(post.round()).mixing().graph(plan().streams(), post.round(), 0);
+        Set<Integer> attackers = plan().attacking().stream().boxed().collect(Collectors.toUnmodifiableSet());
+        Delivery links = post.links().delivery();
+        NDList rows = new NDList();
+        for (int k : attacking) {
+            int i = plan().served() ? 0 : block.receivers[k],
+                    sender = clients[block.senders[k]],
+                    receiver = plan().served() ? Messages.Message.SERVER : clients[i];
+            Map<Integer, Double> weights = new TreeMap<>();
+            links.sendersTo(i).filter(seen()).forEach(j -> weights.put(clients[j], links.plannedWeight(i, j)));
+            messages.put(sender, pick(seen, k));
+            NDArray row = attack.forge(new LinkAttack.Link(
+                    post.round(),
+                    sender,
+                    receiver,
+                    graph,
+                    weights,
+                    attackers,
+                    Collections.unmodifiableMap(messages),
+                    plan().streams().of("forged by " + sender + " for " + receiver, path)));
+            require(
+                    row != null && row.getShape().equals(new Shape(1, seen.size(1))),
+                    "attack(clients, attack) needs a row of shape (1, " + seen.size(1) + ") from " + attack + ", got "
+                            + (row == null ? null : row.getShape()));
+            rows.add(row.toType(seen.getDataType(), true));
+        }
+        return NDArrays.concat(rows);
     }
 
     private static NDArray pick(NDArray rows, int... some) {

@@ -41,9 +41,12 @@ record MeanAnswer(Exchange exchange, DenseRows.Encoded uploads, MessageRules rul
             Optional<NDArray> x =
                     uploads.references().get(part).rows().map(R -> Rows.window(R, first, all.getManager()));
             answers.add(
-                    hasCommonReference(part)
-                            ? encoder(part).update(all.get(Rows.at(first)), x).repeat(0, all.size(0))
-                            : all);
+                    !hasCommonReference(part)
+                            ? all
+                            : (x.isPresent()
+                                            ? encoder(part).mean(all.get(Rows.at(first)), x.get())
+                                            : encoder(part).update(all.get(Rows.at(first)), x))
+                                    .repeat(0, all.size(0)));
         }
         return answers;
     }

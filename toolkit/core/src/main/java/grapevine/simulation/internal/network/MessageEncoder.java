@@ -25,8 +25,8 @@ import java.util.stream.LongStream;
  *   u = y - x + e,     the server gets x + Q(u),     e &lt;- u - Q(u)
  * </pre>
  *
- * <p>where x is its reference. The residual e of error feedback is kept only for a compression that remembers. A client
- * whose upload is dropped is absent, so its e stays.
+ * <p>where x is its reference. The residual e of error feedback is kept only for a compression that remembers. A client changes e only if the server
+ * acknowledges its upload.
  */
 final class MessageEncoder {
     private final Exchange exchange;
@@ -48,17 +48,19 @@ final class MessageEncoder {
      * @param known the receivers' copies before it, which may be changed
      * @param senders the clients of the rows
      */
-    Encoded toNeighbours(MessageId id, NDList parts, NDList known, int[] senders, int receiver) {
+    Encoded toNeighbours(MessageId id, NDList parts, NDList known, int[] senders) {
         if (plan.channel().compress() == null) return new Encoded(parts, Traffic.bytes(parts));
         NDList sent = new NDList();
         long bytes = 0;
         for (int part = 0; part < parts.size(); part++) {
             NDArray A = parts.get(part);
-            Optional<NDArray> copy = copy(known, part, A.size(1), A.getDataType());
+            Optional<NDArray> copy = plan.channel().remembers() && !rules.remembers(part)
+                    ? Optional.of(A.zerosLike())
+                    : copy(known, part, A.size(1), A.getDataType());
             if (rules.scalesCopies() && rules.compresses(part, A, false) && known.size() == parts.size())
                 copy = copy.map(before -> scaled(before, rules.counter(known), rules.counter(parts)));
             bytes += rules.bytes(part, A.size(1), A.getDataType(), copy.isEmpty());
-            NDArray made = rules.compressed(part, A, copy, random(id, part, senders, receiver));
+            NDArray made = rules.compressed(part, A, copy, random(id, part, senders));
             sent.add(copy.isEmpty() || made == A ? made : Fusion.take(made));
         }
         return new Encoded(sent, bytes);
@@ -96,8 +98,9 @@ final class MessageEncoder {
             boolean feedsBack = plan.feedsBackErrors() && rules.compresses(part, A, true);
             Optional<NDArray> x = plan.compressesUpdates() ? reference.rows() : Optional.empty();
             NDArray U = x.map(A::sub).orElse(A);
-            IntFunction<RandomGenerator> random = random(id, part, senders, MessageId.ALL);
+            IntFunction<RandomGenerator> random = random(id, part, senders);
             NDArray Q = feedsBack
+                            && rules.remembers(part)
                             && !reference.copied() // the difference from a compressed copy holds what was left out
                     ? withFeedback(id, part, U, senders, random)
                     : rules.compressed(part, U, feedsBack ? Optional.of(U.zerosLike()) : Optional.empty(), random);
@@ -107,11 +110,18 @@ final class MessageEncoder {
         return new Encoded(sent, bytes);
     }
 
+    /** Whether the next upload builds on this one, so that its sender has to know if it has arrived. */
+    static boolean needsAcknowledgement(MessageRules rules, NDList parts, List<PartReference> references) {
+        return IntStream.range(0, parts.size())
+                .anyMatch(part -> rules.compresses(part, parts.get(part), false)
+                        && (rules.remembers(part) || references.get(part).copied()));
+    }
+
     private NDArray withFeedback(
             MessageId id, int part, NDArray update, int[] senders, IntFunction<RandomGenerator> random) {
         NDArray U = Fusion.read(update).duplicate();
         int[] rows = IntStream.range(0, senders.length)
-                .filter(row -> exchange.outcome.contributes(senders[row]))
+                .filter(row -> exchange.outcome.present(senders[row]))
                 .toArray();
         for (int row : rows)
             exchange.store
@@ -119,18 +129,19 @@ final class MessageEncoder {
                     .ifPresent(e -> U.set(Rows.at(row), e.add(U.get(Rows.at(row)))));
         NDArray Q = rules.compressed(part, U, Optional.of(U.zerosLike()), random), E = U.sub(Q);
         for (int row : rows)
-            exchange.store.put(id.key(Use.RESIDUAL, senders[row], part), new NDList(E.get(Rows.at(row))));
+            if (exchange.contributes(Arrays.binarySearch(exchange.clients, senders[row])))
+                exchange.store.put(id.key(Use.RESIDUAL, senders[row], part), new NDList(E.get(Rows.at(row))));
         return Q;
     }
 
-    /** The generators with which the rows of a part are compressed. */
-    private IntFunction<RandomGenerator> random(MessageId id, int part, int[] senders, int receiver) {
+    /** The generators with which the rows of a part are compressed, which are the same for all receivers. */
+    private IntFunction<RandomGenerator> random(MessageId id, int part, int[] senders) {
         return row -> plan.streams()
                 .of(
                         "compression",
                         LongStream.concat(
                                         Arrays.stream(exchange.now.path(id.number())),
-                                        LongStream.of(part, senders[row], receiver))
+                                        LongStream.of(part, senders[row], MessageId.ALL))
                                 .toArray());
     }
 }

@@ -66,8 +66,7 @@ public final class MessageLog {
 
         /** Rows for all neighbours have arrived. The other arguments are those of {@link Call}. */
         void add(String name, int[] clients, Arrival arrival, int round, int before) {
-            DamagedMessages damaged =
-                    arrival.damaged().withBefore(copies(arrival.damaged().before(), copying));
+            DamagedMessages damaged = arrival.damaged().with(parts -> copies(parts, copying));
             Call call = new Call(
                     arrival.links().delivery(),
                     clients,
@@ -164,7 +163,7 @@ public final class MessageLog {
     }
 
     private static NDList copies(NDList parts, NDManager owner) {
-        return parts == null ? null : Rows.copies(Rows.read(parts), owner);
+        return Rows.copies(Rows.read(parts), owner);
     }
 
     /** What a client received, by sender. With a server, that is what the server received. */
@@ -198,10 +197,9 @@ public final class MessageLog {
         if (i < 0) return all;
         try (NDManager scope = base.newSubManager()) {
             NDList rows = views(call.rows(), scope);
-            DamagedMessages damaged =
-                    call.damaged().withBefore(views(call.damaged().before(), scope));
+            DamagedMessages damaged = call.damaged().with(parts -> views(parts, scope));
             Map<Integer, Delivery.Odd> changes = new HashMap<>();
-            for (Delivery.Odd odd : links.odd) {
+            for (Delivery.Odd odd : damaged.changes(links)) {
                 if (odd.receiver() != i || (odd.overtaken() && damaged.before() == null)) continue;
                 if (odd.kind() != Delivery.Kind.EXTRA) changes.put(odd.sender(), odd);
                 else all.add(message(call, i, odd.sender(), odd.weight(), odd, damaged.heard(odd, rows)));
@@ -241,6 +239,7 @@ public final class MessageLog {
                     case OLD, EXTRA -> "overtaken";
                     case FLIPPED -> "bit flipped";
                     case CORRUPTED -> "corrupted";
+                    case FORGED -> "";
                 };
         return joined(onLink, duplicated ? "duplicated" : "");
     }
@@ -250,8 +249,6 @@ public final class MessageLog {
     }
 
     private static NDList views(NDList parts, NDManager scope) {
-        return parts == null
-                ? null
-                : new NDList(parts.stream().map(part -> Rows.view(part, scope)).toList());
+        return new NDList(parts.stream().map(part -> Rows.view(part, scope)).toList());
     }
 }

@@ -19,7 +19,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 
 /**
  * Delivers {@link Envelopes} between clients. Each is damaged when it is sent, and then waits until a call with its name
@@ -63,7 +62,8 @@ public final class MessageQueue {
                                 post.faults(),
                                 one.id().number(),
                                 null,
-                                plan.channel().compress())
+                                plan.channel().compress(),
+                                Map.of())
                         .damage(one.rows(), odd);
             String fault = MessageLog.fault(odd, !overtaken && MessageLog.duplicated(post.faults(), i, j));
             posted.add(new Kept(
@@ -72,30 +72,26 @@ public final class MessageQueue {
         return posted;
     }
 
-    /**
-     * Adds messages to the queue, and returns those that are due.
-     *
-     * @param wanted whether one of them is delivered; the others are discarded
-     */
-    Collection<Kept> delivered(MessageId id, List<Kept> posted, Predicate<Kept> wanted) {
+    /** Adds messages to the queue, and returns those that are due. */
+    Collection<Kept> delivered(MessageId id, List<Kept> posted) {
         StoreKey key = id.key(Use.IN_TRANSIT, pair ? clients[0] : MessageId.ALL, pair ? clients[1] : MessageId.ALL);
         boolean shares = rules.kinds().contains(MessageKind.SHARES);
         List<Kept> waiting = new ArrayList<>(), due = new ArrayList<>();
         for (Kept one : exchange.store.queue(key))
             if ((pair || isDue(one))
-                    && (!shares || exchange.outcome.contributes(one.receiver()))
+                    && (!shares || exchange.outcome.present(one.receiver()))
                     && row(one.sender()) >= 0
                     && row(one.receiver()) >= 0) due.add(one.with(Rows.copies(one.parts(), scope)));
             else waiting.add(one);
         for (Kept one : posted) (isDue(one) ? due : waiting).add(one);
         exchange.store.queue(key, waiting);
-        due.removeIf(wanted.negate());
+
         due.sort(pair ? Comparator.comparing(Kept::overtaken) : BY_LINK_AND_ARRIVAL);
         return shares ? due : lastOfEachLink(due);
     }
 
     /** The round with whose messages it arrives. */
-    static int travelsWith(Kept one) {
+    private static int travelsWith(Kept one) {
         return one.round() + (one.overtaken() ? 1 : 0);
     }
 

@@ -9,7 +9,6 @@ import grapevine.core.Compression;
 import grapevine.core.Consensus;
 import grapevine.core.Layout;
 import grapevine.core.MessageKind;
-import grapevine.core.MessageReference;
 import grapevine.core.Promise;
 import grapevine.simulation.internal.plan.Route;
 import grapevine.simulation.internal.plan.RunPlan;
@@ -165,21 +164,21 @@ public record MessageRules(RunPlan plan, MessageSpec spec, Merge merge, Optional
         return route() == Route.COUNTED_SHARES ? gamma / (channel().staleness() + 1.0) : gamma;
     }
 
-    /** Whether an array as wide as the models lacks CHOCO's step only because nothing is declared about it. */
-    public boolean leavesModelsUncorrected(NDList parts) {
-        return plan.compressesBetweenClients()
-                && kinds().isEmpty()
-                && IntStream.range(0, parts.size())
-                        .anyMatch(part -> parts.get(part).getShape().tail()
-                                        == plan.task().layout().size()
-                                && spec.reference(part, parts.get(part))
-                                        .filter(MessageReference.ZERO::equals)
-                                        .isEmpty());
-    }
-
     /** Whether an algorithm that reads each message gets this part with CHOCO's step in it. */
     boolean correctsReceived(int part) {
         return plan.compressesBetweenClients() && !kinds().isEmpty() && spec.kind(part) == MessageKind.MODEL;
+    }
+
+    /** Whether a part builds on the earlier messages of its name. */
+    boolean remembers(int part) {
+        return channel().remembers() && spec.kind(part) != MessageKind.VALUES;
+    }
+
+    /** Whether a receiver needs the messages that it has missed, and these cannot be added to the next for free. */
+    boolean resends(NDList parts) {
+        return IntStream.range(0, parts.size())
+                .anyMatch(part -> compresses(part, parts.get(part), false)
+                        && (remembers(part) || route() == Route.COUNTED_SHARES));
     }
 
     /**

@@ -17,7 +17,7 @@ import java.util.OptionalInt;
  *
  * @param name empty if it has none
  * @param kinds one for each part; none makes them models
- * @param references one for each part, or one for all; none leaves them to a guess by {@link ObservedReferences}
+ * @param references one for each part, or one for all; without any, they follow from the kinds
  * @param position among the messages of its round, if it takes the random numbers of the unnamed message there
  * @param layouts by part, where the sender knows them; see {@link MessageLayouts}
  */
@@ -76,15 +76,21 @@ public record MessageSpec(
         return kinds.contains(MessageKind.SHARES) && kinds.contains(MessageKind.COUNTER);
     }
 
-    /** What a part is relative to, by the declaration or by its kind and type; empty if neither tells. */
+    /** What a part is relative to, by the declaration or by its kind and type; empty for a model without a reference. */
     public Optional<MessageReference> reference(int part, NDArray A) {
         MessageKind kind = kind(part);
         if (kind == MessageKind.COUNTER
                 || kind == MessageKind.POSITIVE
+                || kind == MessageKind.VALUES
                 || !A.getDataType().isFloating()
                 || A.isEmpty()) return Optional.of(MessageReference.ZERO);
         if (!references.isEmpty()) return Optional.of(references.get(references.size() == 1 ? 0 : part));
         return kind == MessageKind.SHARES && !countsShares() ? Optional.of(MessageReference.ZERO) : Optional.empty();
+    }
+
+    /** Whether a part is taken as it is, like an update. */
+    public boolean isRelativeToZero(int part, NDArray A) {
+        return reference(part, A).equals(Optional.of(MessageReference.ZERO));
     }
 
     /**

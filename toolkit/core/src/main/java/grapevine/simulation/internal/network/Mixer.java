@@ -12,6 +12,7 @@ import grapevine.core.Messages.Message;
 import grapevine.core.Promise;
 import grapevine.machine.internal.fusion.Fusion;
 import grapevine.simulation.internal.Rows;
+import grapevine.simulation.internal.links.DamagedMessages;
 import grapevine.simulation.internal.links.Delivery;
 import grapevine.simulation.internal.links.Links;
 import grapevine.simulation.internal.plan.Route;
@@ -110,7 +111,7 @@ public final class Mixer {
 
     private NDList mixed() {
         if (apart()) return shared();
-        NDList merged = arrived.map(this::merged).orElseGet(this::withoutNews);
+        NDList merged = withDroppedShares(arrived.map(this::merged).orElseGet(this::withoutNews), sent);
         boolean fromBeforeFork = sharesInTransit() && rules.route() == Route.MODELS;
         return fromBeforeFork ? withArrivedShares(merged) : merged;
     }
@@ -233,9 +234,12 @@ public final class Mixer {
         double gamma = rules.step();
         Links links = way.now.links(rules.route());
         NDList S = Rows.read(sent), forged = payload.forgedNow(encoded, S);
-        NDList kept = links.kept(parts, S, rules.route() == Route.COUNTED_SHARES ? rules.counter(S) : null, gamma);
-        NDList given = payload.damaged(encoded.id(), way.now, way.shares.isEmpty() ? way.before : Optional.empty())
-                .add(links.delivery().odd, links.fromOthers(forged, false, gamma), forged, gamma);
+        NDList kept = links.kept(parts, S, gamma);
+        DamagedMessages damaged = payload.damaged(
+                way.now, way.shares.isEmpty() ? way.before : Optional.empty(), payload.keptNow(encoded, S));
+        NDList given = withDroppedShares(
+                damaged.add(damaged.changes(links.delivery()), links.fromOthers(forged, false, gamma), forged, gamma),
+                forged);
         if (plan.lateness() == 0) kept = Rows.sum(kept, given);
         if (way.shares.isEmpty()) return kept;
         int call = encoded.id().call();
@@ -243,6 +247,15 @@ public final class Mixer {
         if (plan.lateness() > 0) way.shares.get().send(call, due, given);
         if (links.delivery().overtaking()) way.shares.get().send(call, due + 1, links.fromOthers(forged, true, gamma));
         return withArrivedShares(kept);
+    }
+
+    private NDList withDroppedShares(NDList rows, NDList given) {
+        if (rules.route() != Route.COUNTED_SHARES) return rows;
+        return new DroppedShares(
+                        exchange,
+                        encoded.id(),
+                        payload.way().now.links(rules.route()).delivery())
+                .added(rows, given, rules.step());
     }
 
     private NDList withArrivedShares(NDList rows) {
@@ -253,7 +266,7 @@ public final class Mixer {
                         rows,
                         encoded.id().call(),
                         exchange.now.round(),
-                        Rows.mask(plan.clients(), exchange.outcome::contributes));
+                        Rows.mask(plan.clients(), exchange.outcome::present));
     }
 
     /** Each client merges only its own rows. */

@@ -1,7 +1,5 @@
 package grapevine.simulation.internal.network;
 
-import static grapevine.simulation.internal.network.ObservedReferences.nearestMultiple;
-
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
@@ -10,27 +8,24 @@ import grapevine.checkpoint.internal.SavedNetwork.Use;
 import grapevine.core.MessageReference;
 import grapevine.machine.internal.fusion.Fusion;
 import grapevine.simulation.internal.Rows;
-import grapevine.simulation.internal.network.ObservedReferences.Assumption;
-import grapevine.simulation.internal.network.ObservedReferences.Guess;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
  * Finds the array that each part of a message is relative to, in one exchange. It follows from the sender's
- * {@link MessageReference}, or else from a guess. Attacks on updates read it here.
+ * {@link MessageReference}, or else from the part's kind. Attacks on updates read it here.
  *
  * <p>{@link MessageReference#LAST_EXCHANGE} is the model with which the sender's round began. If the algorithm steps
  * after it has merged, or sends further models, it is the last result of the same message instead.
  */
 sealed class ModelReferences permits ServerReferences {
-    private static final MessageId START = new MessageId(MessageId.UNNAMED, -1);
+    static final MessageId START = new MessageId(MessageId.UNNAMED, -1);
 
     final Exchange exchange;
     private final RunPlan plan;
@@ -39,7 +34,6 @@ sealed class ModelReferences permits ServerReferences {
     private final BitSet startsKept = new BitSet(); // rows
     private Optional<NDArray> start = Optional.empty();
     private Optional<NDArray> merged = Optional.empty(); // the last models that this exchange gave
-    Optional<LocalMove> move = Optional.empty();
     private boolean sentModels;
 
     /** @param before gives the shared columns of the models before the steps that lead to the exchange */
@@ -56,52 +50,16 @@ sealed class ModelReferences permits ServerReferences {
         return start.get();
     }
 
-    /** What a part is taken for, if its senders had the models X. Only an undeclared one needs these. */
-    final Assumption assumed(
-            MessageId id, int part, NDArray A, Supplier<NDArray> X, OptionalInt row, MessageRules rules) {
-        Optional<MessageReference> declared = rules.spec().reference(part, A);
-        if (declared.isPresent())
-            return declared.get() == MessageReference.ZERO ? Assumption.NO_MODEL : Assumption.MODEL;
-        return guessed(id, part, Fusion.read(A), X.get(), move.stream().toList(), row);
-    }
-
-    /** Judges an undeclared part in either form of an algorithm. The first move that shows what it is decides. */
-    Assumption guessed(MessageId id, int part, NDArray A, NDArray X, List<LocalMove> moves, OptionalInt row) {
-        Guess rough = new ObservedReferences(plan.task().layout()).guess(A, X);
-        Guess guess = moves.stream()
-                .flatMap(one -> one.shows(A, row).stream())
-                .findFirst()
-                .or(() -> Optional.of(Assumption.NO_MODEL)
-                        .filter(none -> rough.assumption() == Assumption.MODEL
-                                && moves.stream().anyMatch(one -> one.explains(A, row))))
-                .map(shown -> new Guess(shown, rough.matters()))
-                .orElse(rough);
-        exchange.usage().guessed(id, part, guess);
-        return guess.assumption();
-    }
-
-    /** Whether anything in this exchange asks what a message is relative to. */
-    boolean areRead() {
-        return measured || looks() || plan.defendsAtServer();
-    }
-
-    /** A warning tells whether an attack forges models or updates. A look in rounds 1, 2, 4, ... is enough for that. */
-    final boolean looks() {
-        return plan.attackers() != null && Integer.bitCount(exchange.now.round() + 1) == 1;
-    }
-
     /** The reference of each part of a message to all neighbours. */
     List<PartReference> ofRows(MessageId id, NDList parts, MessageRules rules) {
-        if (!measured && !looks()) return Collections.nCopies(parts.size(), PartReference.ZERO);
+        if (!measured) return Collections.nCopies(parts.size(), PartReference.ZERO);
         return IntStream.range(0, parts.size())
                 .mapToObj(part -> ofRows(id, part, parts, rules))
                 .toList();
     }
 
     private PartReference ofRows(MessageId id, int part, NDList parts, MessageRules rules) {
-        Assumption assumption =
-                assumed(id, part, parts.get(part), () -> counted(parts, part, rules), OptionalInt.empty(), rules);
-        if (!measured || assumption == Assumption.NO_MODEL) return PartReference.ZERO;
+        if (rules.spec().isRelativeToZero(part, parts.get(part))) return PartReference.ZERO;
         NDArray A = Fusion.read(parts.get(part));
         Optional<NDArray> given = givenRows(part, A, rules);
         if (given.isPresent())
@@ -109,13 +67,14 @@ sealed class ModelReferences permits ServerReferences {
         boolean mixed = rules.merge() != MessageRules.Merge.INBOX && !rules.relative(); // so the result is known
         if (!Rows.alike(start(), A))
             return new PartReference(Optional.of(last(id, part, A, A)), true, !mixed, !knows(id, part));
-        NDArray X = assumption == Assumption.SCALED_MODEL
-                ? nearestMultiple(Rows.view(start(), A.getManager()), A)
-                : counted(parts, part, rules);
-        boolean fromStart = !sentModels && beganWithLastResult(A, X, mixed);
+        NDArray X = counted(parts, part, rules);
+        boolean fromStart = !sentModels && beganWithLastResult(A, X, mixed),
+                again = merged.filter(A::contentEquals).isPresent();
+        Optional<NDArray> first = fromStart || again ? Optional.of(X) : beforeFirst(X, !sentModels);
         sentModels = true;
-        NDArray rows = merged.filter(A::contentEquals).isPresent() ? A : fromStart ? X : last(id, part, A, X);
-        return new PartReference(Optional.of(rows), keepsResult(fromStart), !mixed && !fromStart, false);
+        NDArray rows = again ? A : fromStart ? X : last(id, part, A, first.orElse(X));
+        return new PartReference(
+                Optional.of(rows), keepsResult(fromStart), !mixed && !fromStart, first.isEmpty() && !knows(id, part));
     }
 
     /** The senders' models; as often as the counter says, if the message has sums of models. */
@@ -166,6 +125,11 @@ sealed class ModelReferences permits ServerReferences {
         return !fromStart;
     }
 
+    /** What stands for the last result before a whole model's first message, if its senders began at X. */
+    Optional<NDArray> beforeFirst(NDArray X, boolean firstOfStep) {
+        return Optional.of(X);
+    }
+
     /**
      * Keeps what a message to all neighbours led to: its results, or what was sent if the algorithm merges itself.
      *
@@ -196,8 +160,7 @@ sealed class ModelReferences permits ServerReferences {
         Optional<NDArray> given = givenRow(message, part, rules);
         NDArray A = message.rows().get(part), x = Rows.window(start(), message.sender(), A.getManager());
         if (given.isPresent() || !Rows.alike(A, x)) return given;
-        if (assumed(message.id(), part, A, () -> x, OptionalInt.of(message.sender()), rules) == Assumption.NO_MODEL)
-            return Optional.empty();
+        if (rules.spec().isRelativeToZero(part, A)) return Optional.empty();
         if (!A.contentEquals(x)) return Optional.of(x);
         StoreKey key = START.key(Use.REFERENCE, exchange.clients[message.sender()], 0);
         if (!startsKept.get(message.sender())) exchange.store.put(key, new NDList(x));

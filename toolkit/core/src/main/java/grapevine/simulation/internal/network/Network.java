@@ -77,17 +77,12 @@ public interface Network {
     /** Whether anything is really sent. */
     boolean connected();
 
-    /** Whether a message reaches a server. */
+    /** Whether any of the last uploads has reached a server; before the first, whether any can. */
     boolean reachesServer();
+
+    /** Clients are about to send again. What they send from now on has faults of its own. */
+    default void beginPhase() {}
 
     /** Where the step notes what it uses. */
     UsageRecorder usage();
-
-    /** Whether an undeclared message has to be judged, for which {@link #moved} gives the evidence. */
-    default boolean judgesMessages() {
-        return false;
-    }
-
-    /** The step has computed gradients or a local loop. */
-    default void moved(LocalMove move) {}
 }

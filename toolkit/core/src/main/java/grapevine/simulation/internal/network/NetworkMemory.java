@@ -49,6 +49,11 @@ public final class NetworkMemory<M extends NetworkMemory.OfName<M>> {
          * @param usable false: all its messages are discarded
          */
         int continueFrom(M other, int round, boolean usable);
+
+        /** The exchanges whose messages to all neighbours have yet to arrive, the oldest first. */
+        default Collection<Post> inTransit() {
+            return List.of();
+        }
     }
 
     public NetworkMemory(RunPlan plan, NDManager base, Function<String, M> fresh) {
@@ -91,7 +96,7 @@ public final class NetworkMemory<M extends NetworkMemory.OfName<M>> {
                         named,
                         Stream.concat(store.save().stream(), run.network().entries().stream())
                                 .toList(),
-                        pattern.last,
+                        List.of(),
                         run.network().clients(),
                         run.network().timeline()));
     }
@@ -129,7 +134,6 @@ public final class NetworkMemory<M extends NetworkMemory.OfName<M>> {
         store.restore(saved.network().entries().stream()
                 .filter(entry -> !entry.key().use().ofClients())
                 .toList());
-        pattern.last = saved.network().pattern();
     }
 
     /** See {@link OfName#continueFrom}. */
@@ -141,7 +145,7 @@ public final class NetworkMemory<M extends NetworkMemory.OfName<M>> {
         store.restore(entries.stream()
                 .filter(entry -> usable && keeps(entry.key().use()))
                 .toList());
-        pattern.last = usable ? other.pattern.last : List.of();
+
         if (usable) return lost;
         return Math.max(lost, (int) entries.stream()
                 .filter(entry -> entry.key().use() == Use.IN_TRANSIT)
@@ -153,7 +157,8 @@ public final class NetworkMemory<M extends NetworkMemory.OfName<M>> {
     /** What a plan does not update would be out of date at a later fork. */
     private boolean keeps(Use use) {
         return switch (use) {
-            case IN_TRANSIT -> true;
+            case IN_TRANSIT, DROPPED -> true;
+            case BACKLOG -> plan.channel().compress() != null;
             case COPY, RESIDUAL -> plan.channel().remembers();
             case REFERENCE, ANSWER -> history.keepsReferences();
             case AGGREGATE -> plan.centresOnLastAggregate();

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * What clients remember from earlier pairwise exchanges: each client's model when it last sent one, the neighbours'
  * copy of it, and overtaken messages, which arrive when the same two clients next exchange.
  *
- * <p>As in synchronous rounds, all neighbours share one copy, even those that did not receive it.
+ * <p>All neighbours share one copy. The {@link Backlog} counts what it takes to bring that of a partner up to date.
  */
 public final class PairMemory implements NetworkMemory.OfName<PairMemory> {
     private final RunPlan plan;
@@ -102,7 +102,7 @@ public final class PairMemory implements NetworkMemory.OfName<PairMemory> {
         if (channel.patience() == 0) return;
         Post arrived = late.remove(key(pair));
         if (arrived != null) arrived.manager().close();
-        if (post.links().delivery().overtaking()) keep(pair, post.round(), sent);
+        if (post.overtaking()) keep(pair, post.round(), sent);
     }
 
     private static NDList row(NDList parts, int sender) {
@@ -116,7 +116,7 @@ public final class PairMemory implements NetworkMemory.OfName<PairMemory> {
     }
 
     private void keep(int[] pair, int round, List<NDList> sent) {
-        Post post = new Post(null, null, base.newSubManager(), round);
+        Post post = new Post(null, base.newSubManager(), round);
         sent.forEach(parts -> post.sent().add(Rows.copies(parts, post.manager())));
         late.put(key(pair), post);
     }

@@ -1,6 +1,7 @@
 package grapevine.simulation.internal.network;
 
 import ai.djl.ndarray.NDArray;
+import grapevine.simulation.internal.plan.RunPlan;
 import java.util.Optional;
 
 /**
@@ -17,5 +18,10 @@ record PartReference(Optional<NDArray> rows, boolean kept, boolean copied, boole
     /** A reference for which nothing has to be remembered. */
     static PartReference of(Optional<NDArray> rows) {
         return new PartReference(rows, false, false, false);
+    }
+
+    /** The rows from which an attack measures updates. A server that knows none has the part forged as it is. */
+    Optional<NDArray> ofAttack(RunPlan plan) {
+        return rows.filter(any -> !(unknown && plan.served()));
     }
 }

@@ -3,6 +3,7 @@ package grapevine.simulation.internal.network;
 import grapevine.channel.Availability;
 import grapevine.channel.Channel;
 import grapevine.channel.Timing;
+import grapevine.core.LinkAttack;
 import grapevine.core.internal.MixedArchitectures;
 import grapevine.graph.SamplingProtocol;
 import grapevine.simulation.internal.plan.RunPlan;
@@ -20,6 +21,8 @@ public final class PeerRules {
         if (plan.served() || plan.mixing().graphs() instanceof SamplingProtocol)
             throw refusal("a graph without a server", "a server", "Experiment.complete(clients) links all clients");
         if (MixedArchitectures.in(plan.task())) throw refusal("one architecture", "model(architectures)", simulate);
+        if (plan.attackers() != null && plan.attackers().underlying() instanceof LinkAttack)
+            throw refusal("attackers that send all neighbours the same", "a LinkAttack", simulate);
         if (plan.pairwise()) throw refusal("synchronous rounds", "pairwise exchanges", simulate);
         if (!plan.timing().equals(new Timing()))
             throw refusal("no simulated durations, since their time is real", "timing(...)", simulate);

@@ -10,14 +10,15 @@ import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.links.DamagedMessages;
 import grapevine.simulation.internal.links.Delivery;
 import grapevine.simulation.internal.links.Links;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** Delivers the messages of one real peer. Its own row stands in for all that do not reach it. */
 public record PeerTransport(RealPeer peer) implements Transport {
@@ -118,9 +119,13 @@ public record PeerTransport(RealPeer peer) implements Transport {
                 throw PeerRules.chosenMessages(exchange.plan, "sends messages of different sizes");
     }
 
+    /** A call has each client's message to its k-th neighbour. */
     private static Collection<List<Envelope>> byCall(List<Envelope> sent) {
-        return sent.stream()
-                .collect(Collectors.groupingBy(one -> one.id().call(), TreeMap::new, Collectors.toList()))
-                .values();
+        Map<Integer, Integer> counts = new HashMap<>();
+        Map<Integer, List<Envelope>> calls = new TreeMap<>();
+        for (Envelope one : sent)
+            calls.computeIfAbsent(counts.merge(one.sender(), 1, Integer::sum), first -> new ArrayList<>())
+                    .add(one);
+        return calls.values();
     }
 }

@@ -11,6 +11,7 @@ import grapevine.simulation.internal.links.RoundLinks;
 import grapevine.simulation.internal.links.RoundOutcome;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -97,6 +98,11 @@ public final class RoundMemory implements NetworkMemory.OfName<RoundMemory> {
         shares.cancel();
         if (today != null) today.manager().close();
         today = null;
+    }
+
+    @Override
+    public Collection<Post> inTransit() {
+        return kept.tailMap((long) rounds - plan.lateness()).values();
     }
 
     /** The neighbours' copies after an exchange. That of a client without links stays as it was. */

@@ -1,7 +1,6 @@
 package grapevine.simulation.internal.network;
 
-import static grapevine.simulation.internal.network.ObservedReferences.distance;
-import static grapevine.simulation.internal.network.ObservedReferences.nearestMultiple;
+import static grapevine.core.Records.require;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
@@ -12,19 +11,19 @@ import grapevine.core.MessageReference;
 import grapevine.machine.Windows;
 import grapevine.machine.internal.fusion.Fusion;
 import grapevine.simulation.internal.Rows;
-import grapevine.simulation.internal.network.ObservedReferences.Assumption;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
 
-/** The references of an exchange with a server, which its defence and compressed uploads read too. */
+/**
+ * The references of an exchange with a server, which its defence and compressed uploads read too. Each is something that
+ * both ends have: the model that all clients hold, the server's last answer, or the client's last upload that has arrived.
+ */
 final class ServerReferences extends ModelReferences {
+    private static final StoreKey FIRST = START.key(Use.REFERENCE, MessageId.ALL, 0); // the first model that all had
     private final Map<StoreKey, NDList> answers = new HashMap<>(); // of this exchange
     private final boolean common; // whether the server gave all clients their start
     private boolean centredModels;
@@ -32,11 +31,19 @@ final class ServerReferences extends ModelReferences {
     ServerReferences(Exchange exchange, Supplier<NDArray> before) {
         super(exchange, before);
         common = measured && Windows.equalRows(start());
+        if (common && exchange.store.queue(FIRST).isEmpty() && !exchange.plan.phased())
+            exchange.store.put(FIRST, new NDList(Rows.window(start(), 0, start().getManager())));
     }
 
     @Override
     boolean beganWithLastResult(NDArray A, NDArray X, boolean mixed) {
-        return common || (!mixed && !A.contentEquals(X));
+        return common;
+    }
+
+    @Override
+    Optional<NDArray> beforeFirst(NDArray X, boolean firstOfStep) {
+        if (common) return Optional.of(X);
+        return exchange.store.row(FIRST, X).map(first -> first.repeat(0, X.size(0)));
     }
 
     @Override
@@ -69,8 +76,7 @@ final class ServerReferences extends ModelReferences {
         MessageKind kind = rules.spec().kind(part);
         if (alone && (kind == MessageKind.POSITIVE || (kind == MessageKind.MODEL && centredModels)))
             return Optional.empty();
-        if (assumed(id, part, A, () -> counted(parts, part, rules), OptionalInt.empty(), rules)
-                != Assumption.NO_MODEL) {
+        if (!rules.spec().isRelativeToZero(part, A)) {
             centredModels |= alone;
             NDArray model = exchange.run.localColumns().shared(exchange.run.serverModel(A.getManager()));
             if (model.size(1) == A.size(1) && (!alone || exchange.plan.endsWithExchange())) return Optional.of(model);
@@ -79,39 +85,57 @@ final class ServerReferences extends ModelReferences {
         return Optional.of(A.get(Rows.at(0)).zerosLike());
     }
 
-    /** The server sends a client a message. */
-    void answered(Envelope answer) {
+    /** The server sends a client a message, whose models later uploads are relative to. */
+    void answered(Envelope answer, MessageSpec spec) {
         if (!measured) return;
-        for (NDArray row : Rows.copies(answer.rows(), start().getManager()))
-            answers.computeIfAbsent(answerLike(row, answer.receiver()), first -> new NDList())
-                    .add(row);
-        answer.rows().stream()
-                .map(row -> answerLike(row, answer.receiver()))
-                .distinct()
-                .forEach(key -> exchange.store.put(key, Objects.requireNonNull(answers.get(key))));
+        boolean declared =
+                spec.kinds().size() <= 1 || spec.kinds().size() == answer.rows().size();
+        NDList rows = Rows.copies(answer.rows(), start().getManager());
+        for (int part = 0; part < rows.size(); part++) {
+            if (declared && spec.isRelativeToZero(spec.kinds().size() == 1 ? 0 : part, rows.get(part))) continue;
+            StoreKey key = answerLike(rows.get(part), answer.receiver());
+            answers.computeIfAbsent(key, first -> new NDList()).add(rows.get(part));
+            exchange.store.put(key, answers.get(key));
+        }
     }
 
-    /** A model is relative to the nearest of the arrays of its size that the server gave the client last. */
-    Optional<NDArray> ofUpload(Envelope upload, int part, MessageRules rules) {
-        if (!measured && !looks()) return Optional.empty();
+    /** A model is relative to the one of its size that the server has last given the client. */
+    PartReference ofUpload(Envelope upload, int part, MessageRules rules) {
         NDArray A = upload.rows().get(part);
-        if (rules.spec()
-                .reference(part, A)
-                .filter(declared -> declared != MessageReference.LAST_EXCHANGE)
-                .isPresent()) return givenRow(upload, part, rules);
+        if (!measured
+                || rules.spec()
+                        .reference(part, A)
+                        .filter(declared -> declared != MessageReference.LAST_EXCHANGE)
+                        .isPresent())
+            return PartReference.of(measured ? givenRow(upload, part, rules) : Optional.empty());
         NDArray x = Rows.window(start(), upload.sender(), A.getManager());
         StoreKey key = answerLike(A, upload.sender());
-        NDList given = new NDList(answers.getOrDefault(key, new NDList()));
-        if (common && Rows.alike(A, x)) given.add(x);
-        if (given.isEmpty()) given = exchange.store.parts(key, A.getManager());
-        if (given.isEmpty() && Rows.alike(A, x)) given.add(x);
-        if (given.isEmpty()) return Optional.empty();
-        NDArray nearest = Collections.min(given, Comparator.comparingDouble(one -> distance(A, one)));
-        return switch (assumed(upload.id(), part, A, () -> nearest, OptionalInt.of(upload.sender()), rules)) {
-            case NO_MODEL -> Optional.empty();
-            case MODEL -> Optional.of(nearest);
-            case SCALED_MODEL -> Optional.of(nearestMultiple(nearest, A));
-        };
+        NDList given = answers.get(key);
+        if (given == null)
+            given = common && Rows.alike(A, x) ? new NDList(x) : exchange.store.parts(key, A.getManager());
+        require(
+                given.size() <= 1 || !(exchange.plan.compressesUpdates() || exchange.plan.forgesMessages()),
+                UsageRecorder.words(upload.id().name()) + " needs one model of the server to be relative to, got "
+                        + given.size()
+                        + "; choose with relativeTo(array), or give the answers that are no models MessageReference.ZERO");
+        return given.isEmpty() ? ofLastUpload(upload, part) : PartReference.of(Optional.of(given.head()));
+    }
+
+    /** A model that the server has not given the client is relative to its last upload, and the first is sent in full. */
+    PartReference ofLastUpload(Envelope upload, int part) {
+        Optional<NDArray> last = exchange.store.row(
+                upload.id().key(Use.REFERENCE, exchange.clients[upload.sender()], part),
+                upload.rows().get(part));
+        return new PartReference(last, true, true, last.isEmpty());
+    }
+
+    /** Keeps the parts of an upload to which the next is relative, if it arrives. */
+    void uploaded(Envelope upload, List<PartReference> references) {
+        for (int part = 0; part < references.size(); part++)
+            if (references.get(part).kept() && exchange.contributes(upload.sender()))
+                exchange.store.put(
+                        upload.id().key(Use.REFERENCE, exchange.clients[upload.sender()], part),
+                        new NDList(upload.rows().get(part)));
     }
 
     private StoreKey answerLike(NDArray part, int row) {

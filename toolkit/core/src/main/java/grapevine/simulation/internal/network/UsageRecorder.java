@@ -8,14 +8,9 @@ import grapevine.core.MessageReference;
 import grapevine.core.Quoted;
 import grapevine.core.internal.messages.SendsNothing;
 import grapevine.simulation.internal.AlgorithmUsage;
-import grapevine.simulation.internal.AlgorithmUsage.Doubt;
 import grapevine.simulation.internal.AlgorithmUsage.Sent;
-import grapevine.simulation.internal.network.ObservedReferences.Assumption;
-import grapevine.simulation.internal.network.ObservedReferences.Guess;
 import grapevine.simulation.internal.plan.Route;
 import grapevine.simulation.internal.plan.RunPlan;
-import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,37 +21,27 @@ import java.util.stream.IntStream;
 
 /** Notes what an algorithm uses in its real rounds, from which a run tells which options had no effect. */
 public final class UsageRecorder {
-    private static final int MOST_GUESSES = 10; // names may be new in every round
+    private static final int MOST_ASSUMPTIONS = 10; // names may be new in every round
     private static final int MOST_NAMES = 100;
 
     private final RunPlan plan;
     private final boolean shipped, silent;
     private final long modelWidth;
     private final Map<Call, Sent> messages = new LinkedHashMap<>();
-    private final Map<Part, Verdict> guesses = new LinkedHashMap<>();
     private boolean ended, scheduled, weighted, everyRound = true;
     private int perRound, calls; // the latter in this step
     private boolean declaredModels, undeclared, otherModels; // other than one whole model in a step
     private int models; // parts of this step that may hold some
-    private final Set<String> names = new HashSet<>(), always = new HashSet<>(); // sent in this step, and in all rounds
-    private final Set<String> sinceLastExchange = new HashSet<>(); // the names that have declared that reference
-    private final Set<Doubt> doubts = EnumSet.noneOf(Doubt.class);
-    private int declaredInStep; // whole models with that reference
-    private int withoutKinds; // arrays of this step
     private boolean stepsAfter;
     private boolean usedSteps, trained, serverChanged, serverRead; // by an algorithm in phases
-    private boolean mayHaveSentModels; // that clients have computed by hand
     private final Map<String, Boolean> read = new LinkedHashMap<>(); // by the words for a message
     private final Set<String> assumptions = new LinkedHashSet<>();
     private int changes;
+    boolean sentModel; // in any round, of an algorithm whose models are attacked
 
     /** All on which the description of a message depends. */
     private record Call(
             List<MessageKind> kinds, boolean dense, Optional<Class<?>> operator, boolean inbox, boolean compressed) {}
-
-    private record Part(MessageId id, int part) {}
-
-    private record Verdict(boolean model, boolean matters, boolean varies) {}
 
     /** @param modelWidth the number of weights that clients share */
     public UsageRecorder(RunPlan plan, long modelWidth) {
@@ -69,17 +54,12 @@ public final class UsageRecorder {
     public void beginStep() {
         calls = 0;
         models = 0;
-        withoutKinds = 0;
-        declaredInStep = 0;
-        names.clear();
     }
 
     /** The last step was that of a round or exchange that has succeeded. */
     public void endRound() {
         if (!ended || calls > perRound || (everyRound && calls == 0)) changes++;
-        if (ended) always.retainAll(names);
-        else always.addAll(names);
-        if (!always.containsAll(sinceLastExchange)) doubt(Doubt.RARE);
+
         ended = true;
         everyRound &= calls > 0;
         perRound = Math.max(perRound, calls);
@@ -88,11 +68,6 @@ public final class UsageRecorder {
     /** The step has mixed its models, and has then gone on to train them. */
     public void steppedAfterMixing() {
         stepsAfter = !shipped; // those say so by their promises
-        if (!sinceLastExchange.isEmpty()) doubt(Doubt.STEPS_AFTER);
-    }
-
-    private void doubt(Doubt doubt) {
-        if (doubts.add(doubt)) changes++;
     }
 
     public void scheduled() {
@@ -123,19 +98,6 @@ public final class UsageRecorder {
     public void sentRows(NDList parts, MessageRules rules) {
         sent(rules, true, compresses(parts, rules));
         carries(parts, rules, true);
-        if (rules.kinds().isEmpty() && rules.merge() != MessageRules.Merge.INBOX && rules.linear())
-            mixedWithoutKinds(parts.size());
-    }
-
-    /** The step averages so many arrays without saying what they are. Late shares would be treated otherwise. */
-    public void mixedWithoutKinds(int arrays) {
-        boolean late = plan.channel().staleness() > 0 || plan.channel().reorder() > 0;
-        if (shipped || !late || plan.channel().delay() > 0 || plan.consensus() != null) return;
-        withoutKinds += arrays;
-        if (withoutKinds > 1)
-            assumed(
-                    "mixes several arrays without their kinds, so late ones were all taken for models. Declare"
-                            + " MessageKind.SHARES for one whose sum matters, such as a gradient tracker, and otherwise MessageKind.MODEL");
     }
 
     /** The step asks for messages to single receivers. Whether any is compressed depends on what they turn out to hold. */
@@ -155,7 +117,7 @@ public final class UsageRecorder {
 
     private void sent(MessageRules rules, boolean dense, boolean compressed) {
         calls++;
-        names.add(rules.spec().name());
+
         describe(rules, dense, compressed);
     }
 
@@ -185,14 +147,10 @@ public final class UsageRecorder {
                                                         plan.mixing().usual()))));
     }
 
-    /** The step sends models that each bring their own reference. */
-    public void declaredModels() {
+    /** The step sends models, whose references may be its earlier messages. */
+    public void sentWeights() {
         declaredModels = true;
-    }
-
-    /** Clients send arrays that may turn out to be models, once an option asks. */
-    public void mayHaveSentModels() {
-        mayHaveSentModels = true;
+        otherModels = true;
     }
 
     /** A message, given in words, was read by some receiver in this round, or by none. */
@@ -208,7 +166,7 @@ public final class UsageRecorder {
 
     /** The run has assumed something that the algorithm could declare. The sentence lacks its subject and its full stop. */
     public void assumed(String sentence) {
-        if (assumptions.size() < MOST_GUESSES && assumptions.add(sentence)) changes++;
+        if (assumptions.size() < MOST_ASSUMPTIONS && assumptions.add(sentence)) changes++;
     }
 
     /** Notes which parts of a message may hold models. */
@@ -225,28 +183,13 @@ public final class UsageRecorder {
             long width = dense ? A.getShape().tail() : A.size();
             boolean piece = width != modelWidth && width != plan.task().layout().size();
             otherModels |= (dense && ++models > 1) || piece;
-            if (declared.isEmpty() || shipped) continue;
-            sinceLastExchange.add(rules.spec().name());
-            if (piece) doubt(Doubt.PIECE);
-            else if (dense && ++declaredInStep > 1) doubt(Doubt.REPEATED);
         }
-    }
-
-    void guessed(MessageId id, int part, Guess guess) {
-        Part key = new Part(id, part);
-        boolean model = guess.assumption() != Assumption.NO_MODEL;
-        Verdict before = guesses.get(key);
-        if (before == null ? guesses.size() == MOST_GUESSES : before.matters && !guess.matters()) return;
-        boolean varies = before != null && (before.varies || (before.matters && before.model != model));
-        Verdict now = new Verdict(model, guess.matters(), varies);
-        if (!now.equals(guesses.put(key, now))) changes++;
     }
 
     /** Whether the references of its models may be earlier messages, which the state does not hold. */
     public boolean mayNeedEarlierMessages() {
         if (!ended) return true;
-        return (declaredModels || undeclared || mayHaveSentModels)
-                && (otherModels || !plan.endsWithExchange() || stepsAfter);
+        return (declaredModels || undeclared) && (otherModels || !plan.endsWithExchange() || stepsAfter);
     }
 
     /** A number that grows when something new is noted. */
@@ -263,19 +206,8 @@ public final class UsageRecorder {
         return undeclared;
     }
 
-    /** False once the algorithm has shown that it declares its messages. */
-    boolean mayGuess() {
-        return !shipped && (undeclared || !declaredModels);
-    }
-
     public AlgorithmUsage usage() {
-        List<AlgorithmUsage.Guessed> guessed = guesses.entrySet().stream()
-                .map(one ->
-                        new AlgorithmUsage.Guessed(words(one.getKey()), one.getValue().model, one.getValue().varies))
-                .toList();
-        boolean sendsModels = declaredModels
-                || (undeclared && guessed.isEmpty())
-                || guessed.stream().anyMatch(AlgorithmUsage.Guessed::model);
+
         return new AlgorithmUsage(
                 List.copyOf(messages.values()),
                 ended,
@@ -284,9 +216,6 @@ public final class UsageRecorder {
                 weighted,
                 everyRound,
                 perRound,
-                sendsModels,
-                guessed,
-                List.copyOf(doubts),
                 !usedSteps,
                 !trained,
                 serverChanged && !serverRead,
@@ -297,10 +226,5 @@ public final class UsageRecorder {
     /** What notes call a message with a name. */
     public static String words(String name) {
         return "the message \"" + Quoted.of(name) + "\"";
-    }
-
-    private static String words(Part key) {
-        String message = key.id.named() ? words(key.id.name()) : "message " + (key.id.call() + 1);
-        return key.part == 0 ? message : "part " + (key.part + 1) + " of " + message;
     }
 }

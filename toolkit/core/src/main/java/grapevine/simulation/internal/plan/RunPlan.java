@@ -8,15 +8,15 @@ import grapevine.core.Attack;
 import grapevine.core.ClientAlgorithm;
 import grapevine.core.Compression;
 import grapevine.core.Consensus;
-import grapevine.core.LocalParameters;
 import grapevine.core.OnUpdates;
 import grapevine.core.Promise;
 import grapevine.core.RandomStreams;
+import grapevine.core.ScheduledAttack;
 import grapevine.core.Task;
 import grapevine.core.internal.Contexts;
-import grapevine.core.internal.Overrides;
 import grapevine.core.internal.TimedPoisoning;
 import grapevine.core.internal.networks.ModelPart;
+import grapevine.data.Poisoning;
 import grapevine.graph.GraphSchedule;
 import java.util.BitSet;
 import java.util.stream.IntStream;
@@ -62,22 +62,6 @@ public record RunPlan(
     /** Whether the algorithm is written client by client. */
     public boolean phased() {
         return algorithm instanceof ClientAlgorithm;
-    }
-
-    /**
-     * Whether a client keeps what it has computed in a round in which its upload is dropped. Local layers give private
-     * state also to those of the toolkit's algorithms that have none to speak of.
-     */
-    public boolean keepsStateIfDropped() {
-        return algorithm.keepsStateIfDropped()
-                || (shipped()
-                        && training.trainWith().stream().anyMatch(LocalParameters.class::isInstance)
-                        && !statesRuleForDrops(algorithm));
-    }
-
-    /** Whether an algorithm overrides {@link Algorithm#keepsStateIfDropped}. */
-    public static boolean statesRuleForDrops(Algorithm<?> algorithm) {
-        return Overrides.has(algorithm, Algorithm.class, "keepsStateIfDropped");
     }
 
     /** Whether the algorithm promises that its models are the result of its last exchange. */
@@ -210,8 +194,19 @@ public record RunPlan(
                 engine);
     }
 
+    /** Whether the attack acts on updates: if it says so, and by default at a server, unless it asks for the models. */
     public boolean forgesUpdates() {
-        return attackers != null && attackers.attack() instanceof OnUpdates;
+        return attackers != null
+                && (attackers.attack() instanceof OnUpdates
+                        || (served() && !ScheduledAttack.of(attackers.attack()).models() && !attackSeesModels()));
+    }
+
+    /** Whether an attack has to know what is sent. One that poisons data need not, unless it names its target. */
+    public boolean forgesMessages() {
+        return attackers != null
+                && (!(attackers.underlying() instanceof Poisoning)
+                        || attackers.attack() instanceof OnUpdates
+                        || ScheduledAttack.of(attackers.attack()).models());
     }
 
     /** Whether the network has to know the updates in the models that are sent. */

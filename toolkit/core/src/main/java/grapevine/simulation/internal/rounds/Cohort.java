@@ -12,7 +12,6 @@ import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.States;
 import grapevine.simulation.internal.local.DivergenceSearch;
 import grapevine.simulation.internal.local.SharedWeights;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Map;
@@ -80,8 +79,8 @@ record Cohort(int[] clients, int all, boolean served) {
      *
      * @param repeated whether the round has called {@code step} several times
      */
-    void requireOneModel(NDArray models, IntPredicate heard, String algorithm, boolean repeated) {
-        if (!answered(heard) || Windows.equalRows(models)) return;
+    void requireOneModel(NDArray models, boolean answered, String algorithm, boolean repeated) {
+        if (!served || !answered || Windows.equalRows(models)) return;
         if (DivergenceSearch.nearlyEqual(models, models.get(Rows.at(0)))) return;
         throw new IllegalArgumentException(algorithm
                 + ".step needs to leave all clients with the server's model if it is separable(), got different models; "
@@ -89,31 +88,25 @@ record Cohort(int[] clients, int all, boolean served) {
                 + "end each round with the mix, or leave out separable()");
     }
 
-    private boolean answered(IntPredicate heard) {
-        return served && Arrays.stream(clients).anyMatch(heard);
-    }
-
     /**
      * The state of all clients after the round.
      *
      * @param whole the state before, some of whose arrays are changed
      * @param after the cohort's state
-     * @param heard whether a client is present, and has lost no upload
-     * @param keeping whether a client keeps what it has computed
+     * @param answered whether a server has a new model
      * @param writable the arrays of {@code whole} that share their memory with no other; updated for the new state
      */
-    <S extends Record> S merged(S whole, S after, IntPredicate heard, IntPredicate keeping, Set<NDArray> writable) {
+    <S extends Record> S merged(S whole, S after, boolean answered, IntPredicate present, Set<NDArray> writable) {
         Map<String, Object> before = Records.components(whole);
         Set<NDArray> written = Collections.newSetFromMap(new IdentityHashMap<>());
         S merged = States.changed(after, (name, value) -> {
             if (!(before.get(name) instanceof NDArray was) || !Rows.perClient(was, all)) return value;
-            if (fromServer(name))
-                return answered(heard) ? SharedWeights.forAll(((NDArray) value).get(Rows.at(0)), all) : was;
+            if (fromServer(name)) return answered ? SharedWeights.forAll(((NDArray) value).get(Rows.at(0)), all) : was;
             boolean alone = writable.contains(was)
                     || (SparseRows.of(was).isPresent()
                             && before.values().stream().filter(A -> A == was).count() == 1);
             NDArray is = alone ? was : SparseRows.copy(was, was.getManager());
-            Rows.write(is, (NDArray) value, clients, keeping);
+            Rows.write(is, (NDArray) value, clients, present);
             written.add(is);
             return is;
         });

@@ -380,7 +380,7 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
 
     @Override
     public NDArray serverModel(NDManager owner) {
-        return Rows.view(state.models(), owner).mean(new int[] {0}, true);
+        return Rows.window(state.models(), 0, owner);
     }
 
     @Override

@@ -6,7 +6,6 @@ import grapevine.machine.internal.fusion.WatchedArray;
 import grapevine.simulation.internal.network.MessageSpec;
 import grapevine.simulation.internal.network.UsageRecorder;
 import java.util.AbstractList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +20,6 @@ final class MessageReading {
     private final boolean watches;
     private final Map<String, List<WatchedArray>> watched = new LinkedHashMap<>(); // by the words for a message
     private final Set<String> read = ConcurrentHashMap.newKeySet();
-    private final Set<String> pushed = new HashSet<>();
-    private boolean pulls;
     private int unnamed;
 
     /** @param watches false for a step that sends nothing, and for shipped algorithms */
@@ -53,13 +50,6 @@ final class MessageReading {
         return next(spec).map(message -> watching(message, inbox)).orElse(inbox);
     }
 
-    /** The same for chosen links. What is sent beside a pull may only pay for its request, so it needs no reader. */
-    <T> List<T> ofChosen(MessageSpec spec, boolean push, List<T> inboxes) {
-        if (push) pushed.add(UsageRecorder.words(spec.name()));
-        else pulls = true;
-        return ofInbox(spec, inboxes);
-    }
-
     private <T> List<T> watching(String message, List<T> inbox) {
         watched.put(message, List.of());
         return new AbstractList<>() {
@@ -88,7 +78,7 @@ final class MessageReading {
     void end(Record state) {
         if (watched.isEmpty()) return;
         Records.components(state).values().forEach(this::used);
-        if (pulls) read.addAll(pushed);
+
         watched.forEach((message, arrays) -> {
             usage.delivered(
                     message,

@@ -7,7 +7,9 @@ import grapevine.core.MessageReference;
 import grapevine.core.Messages.Message;
 import grapevine.core.NamedMessage;
 import grapevine.simulation.internal.network.ChosenLinks;
+import grapevine.simulation.internal.network.MessageMeanings;
 import grapevine.simulation.internal.network.MessageRules;
+import grapevine.simulation.internal.network.UsageRecorder;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
@@ -26,7 +28,7 @@ record NamedCalls(StepMessages view) implements NamedMessage {
 
     @Override
     public NDArray mix(NDArray A) {
-        return view.spec.kinds().isEmpty() ? once().mix(A) : once().average(A, view.spec);
+        return once().mix(A);
     }
 
     @Override
@@ -63,24 +65,39 @@ record NamedCalls(StepMessages view) implements NamedMessage {
     private List<List<Message>> between(
             boolean push, IntFunction<List<Integer>> choice, BiFunction<Integer, Integer, NDList> message) {
         MessageRules rules = once().addressing(view.spec);
-        ChosenLinks links = new ChosenLinks(push, choice, (i, j) -> view.checked(i, message.apply(i, j), rules));
+        ChosenLinks links = new ChosenLinks(
+                push, choice, (i, j) -> checked(i, message.apply(i, j), rules, MessageMeanings.Use.READ));
         rules.plan().requireNeighbours(links.call(), "toServer(upload) and fromServer(answer)");
-        return view.reading.ofChosen(view.spec, push, view.step.network.send(links, rules, view.step.scope));
+        view.step.network.beginPhase();
+        return view.reading.ofInbox(view.spec, view.step.network.send(links, rules, view.step.scope));
     }
 
     @Override
     public List<Message> toServer(IntFunction<NDList> upload) {
         MessageRules rules = withServer("toServer", once().addressing(view.spec));
+        view.step.network.beginPhase();
         return view.reading.ofInbox(
                 view.spec,
-                view.step.network.toServer(row -> view.checked(row, upload.apply(row), rules), rules, view.step.scope));
+                view.step.network.toServer(
+                        row -> checked(row, upload.apply(row), rules, MessageMeanings.Use.READ),
+                        rules,
+                        view.step.scope));
     }
 
     @Override
     public List<List<Message>> fromServer(IntFunction<NDList> answer) {
         view.requireFirstUse(true);
+        MessageRules rules = withServer("fromServer", view.addressing(view.spec));
         return view.step.network.fromServer(
-                answer, withServer("fromServer", view.addressing(view.spec)), view.step.scope);
+                row -> rules.plan().compressesAnswers()
+                        ? checked(row, answer.apply(row), rules, MessageMeanings.Use.ANSWER)
+                        : answer.apply(row),
+                rules,
+                view.step.scope);
+    }
+
+    private NDList checked(int row, NDList parts, MessageRules rules, MessageMeanings.Use use) {
+        return view.checked(UsageRecorder.words(view.spec.name()), row, parts, rules, use);
     }
 
     private static MessageRules withServer(String call, MessageRules rules) {

@@ -10,21 +10,16 @@ import grapevine.core.internal.PhasedRound;
 import grapevine.core.internal.RepeatedSteps;
 import grapevine.core.internal.UploadEffects;
 import grapevine.machine.internal.fusion.Fusion;
-import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.States;
 import grapevine.simulation.internal.clients.ClientRun;
 import grapevine.simulation.internal.clients.Phases;
 import grapevine.simulation.internal.local.DivergenceSearch;
 import grapevine.simulation.internal.local.LocalRound;
 import grapevine.simulation.internal.local.LocalStep;
-import grapevine.simulation.internal.network.LocalMove;
 import grapevine.simulation.internal.network.MessageId;
 import grapevine.simulation.internal.network.Network;
-import grapevine.simulation.internal.plan.LocalColumns;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.function.DoubleSupplier;
-import java.util.function.UnaryOperator;
 
 /** One step of the clients that are active in it, all at once: the {@link Round} that an algorithm gets. */
 public final class Step extends LocalStep implements Round, UploadEffects, PhasedRound, RepeatedSteps {
@@ -34,7 +29,6 @@ public final class Step extends LocalStep implements Round, UploadEffects, Phase
     private final int stepsPerExchange;
     Record state; // as the algorithm sees it
     int initiator = MessageId.ALL; // a client
-    private double rate = Double.NaN; // the last that the algorithm has asked for
 
     /** @param state the state before the step, which must not be changed; the others are those of {@link LocalStep} */
     Step(
@@ -67,9 +61,8 @@ public final class Step extends LocalStep implements Round, UploadEffects, Phase
 
     /** The algorithm's new state, with all that was recorded computed. */
     <S extends Record> S computed(S made) {
-        NDArray models = ((Algorithm.State) made).models();
 
-        messages.endedWith(models);
+        messages.endedWith(made);
         messages.reading.end(made);
         if (!fusion.records()) return made;
         fusion.compute(Records.components(made).values().stream()
@@ -118,8 +111,7 @@ public final class Step extends LocalStep implements Round, UploadEffects, Phase
     @Override
     public double scheduled(double learningRate) {
         network.usage().scheduled();
-        rate = learningRate * plan.training().schedule().factor(t);
-        return rate;
+        return learningRate * plan.training().schedule().factor(t);
     }
 
     @Override
@@ -129,33 +121,17 @@ public final class Step extends LocalStep implements Round, UploadEffects, Phase
 
     @Override
     public NDArray gradients(NDArray X, int k) {
-        return moving(super.gradients(X, k), G -> G.duplicate(), () -> -rate);
+        return messages.meanings.gradients(super.gradients(X, k));
     }
 
     @Override
     public NDArray descend(NDArray X, double learningRate, int steps) {
-        return movingFromStart(super.descend(X, learningRate, steps));
+        return messages.meanings.models(super.descend(X, learningRate, steps));
     }
 
     @Override
     public NDArray iterate(NDArray X, int steps, BiFunction<NDArray, Integer, NDArray> step) {
-        return movingFromStart(super.iterate(X, steps, step));
-    }
-
-    private NDArray movingFromStart(NDArray Y) {
-        return moving(Y, end -> end.sub(Fusion.read(((Algorithm.State) state).models())), () -> 1);
-    }
-
-    /** Tells the network the direction that follows from a result of local work, in a new array. */
-    private NDArray moving(NDArray result, UnaryOperator<NDArray> direction, DoubleSupplier length) {
-        if (!network.judgesMessages()) return result;
-        NDArray X = Fusion.read(((Algorithm.State) state).models());
-        if (Rows.alike(X, result)) {
-            LocalColumns columns = execution.localColumns();
-            NDArray D = direction.apply(Fusion.read(result));
-            network.moved(new LocalMove(columns.shared(Rows.view(X, D.getManager())), columns.shared(D), length));
-        }
-        return result;
+        return messages.meanings.models(super.iterate(X, steps, step));
     }
 
     @Override

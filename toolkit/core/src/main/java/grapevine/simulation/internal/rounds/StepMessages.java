@@ -15,12 +15,16 @@ import grapevine.core.Records;
 import grapevine.machine.internal.fusion.Fusion;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.cost.Overlap;
+import grapevine.simulation.internal.network.Exchange;
 import grapevine.simulation.internal.network.MessageId;
+import grapevine.simulation.internal.network.MessageMeanings;
+import grapevine.simulation.internal.network.MessageMeanings.Lack;
 import grapevine.simulation.internal.network.MessageRules;
 import grapevine.simulation.internal.network.MessageRules.Merge;
 import grapevine.simulation.internal.network.MessageSpec;
 import grapevine.simulation.internal.network.Mixer;
 import grapevine.simulation.internal.network.Network;
+import grapevine.simulation.internal.network.UsageRecorder;
 import grapevine.simulation.internal.plan.LocalColumns;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.Arrays;
@@ -28,10 +32,12 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -47,6 +53,7 @@ public final class StepMessages implements Messages {
     private final LocalColumns localColumns;
     private final Calls calls;
     final MessageReading reading;
+    final MessageMeanings meanings;
 
     /** What the views of a step have done. */
     private static final class Calls {
@@ -54,6 +61,8 @@ public final class StepMessages implements Messages {
         Optional<Network.Mixed> last = Optional.empty();
         Optional<NDArray> result = Optional.empty(); // the first array of the last mix, with the local layers
         final Set<NDArray> results = Collections.newSetFromMap(new IdentityHashMap<>(2)); // of all mixes
+        int unnamed; // messages
+        final Set<List<Object>> noted = new HashSet<>(); // parts of messages to single receivers
         int gradientsAtResult; // calls of the round, at the last mix
         boolean average; // whether that was a mix(A)
         boolean sentOthers; // arrays that have not the width of the models
@@ -66,11 +75,13 @@ public final class StepMessages implements Messages {
                 step,
                 MessageSpec.UNDECLARED,
                 new Calls(),
-                new MessageReading(step.network.usage(), step.network.connected() && !step.plan.shipped()));
+                new MessageReading(step.network.usage(), step.network.connected() && !step.plan.shipped()),
+                new MessageMeanings(step.plan, step.network));
     }
 
-    private StepMessages(Step step, MessageSpec spec, Calls calls, MessageReading reading) {
+    private StepMessages(Step step, MessageSpec spec, Calls calls, MessageReading reading, MessageMeanings meanings) {
         this.reading = reading;
+        this.meanings = meanings;
         this.step = step;
         this.spec = spec;
         this.calls = calls;
@@ -81,12 +92,12 @@ public final class StepMessages implements Messages {
 
     @Override
     public StepMessages relativeTo(MessageReference... references) {
-        return new StepMessages(step, spec.relativeTo(references), calls, reading);
+        return new StepMessages(step, spec.relativeTo(references), calls, reading, meanings);
     }
 
     @Override
     public NamedMessage named(String name, MessageKind... kinds) {
-        return new NamedCalls(new StepMessages(step, spec.named(name).of(kinds), calls, reading));
+        return new NamedCalls(new StepMessages(step, spec.named(name).of(kinds), calls, reading, meanings));
     }
 
     /** Rejects a second use of this view's name in one direction. */
@@ -98,8 +109,7 @@ public final class StepMessages implements Messages {
 
     @Override
     public NDArray mix(NDArray A) {
-        network.usage().mixedWithoutKinds(1);
-        return mix(A, MessageKind.MODEL);
+        return average(A, spec);
     }
 
     @Override
@@ -117,8 +127,9 @@ public final class StepMessages implements Messages {
                         localColumns.local(Fusion.read(A)))
                 : mixed(parts, rules).singletonOrThrow();
         made = reading.ofMix(declared, parts, new NDList(made)).head();
-        return result(
-                made == A ? Fusion.duplicate(A) : made, true); // if nothing has arrived, either may be changed in place
+        if (made == A) made = Fusion.duplicate(A); // if nothing has arrived, either may be changed in place
+        noteMeanings(parts, declared, MessageMeanings.Use.AVERAGED, new NDList(made));
+        return result(made, true);
     }
 
     @Override
@@ -132,7 +143,9 @@ public final class StepMessages implements Messages {
         if (plan.consensus() != null || localColumns.any()) return mix(A);
         reading.next(spec); // its result may be A itself
         calls.last = Optional.empty();
-        return result(network.mixInPlace(A, sending(new NDList(A), spec, Merge.AVERAGE, Optional.empty())), true);
+        NDArray made = network.mixInPlace(A, sending(new NDList(A), spec, Merge.AVERAGE, Optional.empty()));
+        noteMeanings(new NDList(A), spec, MessageMeanings.Use.AVERAGED, new NDList(made));
+        return result(made, true);
     }
 
     @Override
@@ -159,6 +172,7 @@ public final class StepMessages implements Messages {
         if (plan.pairwise()) how.check(step.clients.length);
         NDList made = reading.ofMix(
                 declared, parts, splits(parts) ? withLocalLayers(Rows.read(parts), rules, how) : mixed(parts, rules));
+        noteMeanings(parts, declared, MessageMeanings.Use.AVERAGED, made);
         if (!made.isEmpty()) result(made.head(), false);
         return made;
     }
@@ -176,13 +190,98 @@ public final class StepMessages implements Messages {
 
     /** Checks and notes a message with a row for each client, and returns its rules. */
     private MessageRules sending(NDList parts, MessageSpec declared, Merge merge, Optional<Consensus> how) {
-        MessageRules rules = new MessageRules(plan, declared, merge, how);
-        rules.check(parts, step.clients.length);
+        new MessageRules(plan, declared, merge, how).check(parts, step.clients.length);
+        MessageRules rules = new MessageRules(plan, completed(declared, parts, merge), merge, how);
+        network.beginPhase();
+        if (network instanceof Exchange exchange) exchange.fromState = component(step.state, parts.head());
         network.usage().sentRows(parts, rules);
         calls.sentState |= !parts.isEmpty() && parts.head() == ((Algorithm.State) step.state).models();
         for (int part = 0; step.search != null && part < parts.size(); part++)
             step.search.sent(Fusion.read(parts.get(part)), part == 0 ? "model" : "message");
         return rules;
+    }
+
+    /** A declaration with what is known of the arrays themselves. */
+    private MessageSpec completed(MessageSpec declared, NDList parts, Merge merge) {
+        if (!network.connected()) return declared;
+        meanings.models(((Algorithm.State) step.state).models());
+        if (merge == Merge.INBOX
+                && declared.kinds().isEmpty()
+                && parts.stream().allMatch(meanings::areModels)
+                && !declared.isRelativeToZero(0, parts.head()))
+            return declared.of(
+                    Collections.nCopies(parts.size(), MessageKind.MODEL).toArray(MessageKind[]::new));
+        if (!declared.references().isEmpty() || parts.stream().noneMatch(this::isNoModel)) return declared;
+        return declared.relativeTo(IntStream.range(0, parts.size())
+                .mapToObj(part -> isNoModel(parts.get(part))
+                        ? MessageReference.ZERO
+                        : declared.reference(part, parts.get(part)).orElse(MessageReference.LAST_EXCHANGE))
+                .toArray(MessageReference[]::new));
+    }
+
+    private boolean isNoModel(NDArray A) {
+        return meanings.areGradients(A) || meanings.isNumber(A.size() / step.clients.length);
+    }
+
+    /** The name of the component that an array is, unless that is the models. */
+    private static Optional<String> component(Record state, NDArray A) {
+        if (A == ((Algorithm.State) state).models()) return Optional.empty();
+        return Records.components(state).entrySet().stream()
+                .filter(one -> one.getValue() == A)
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    /** Notes what the arrays of a message to all neighbours are, and what is left open about them. */
+    private void noteMeanings(NDList parts, MessageSpec declared, MessageMeanings.Use use, NDList results) {
+        if (!network.connected() || parts.isEmpty()) return;
+        String words = words(declared);
+        boolean ofModels = parts.stream().allMatch(meanings::areModels);
+        if (use == MessageMeanings.Use.AVERAGED
+                && !parts.stream().allMatch(A -> meanings.isNumber(A.size() / step.clients.length)))
+            meanings.averaged();
+        for (int part = 0; part < parts.size(); part++) {
+            NDArray A = parts.get(part);
+            Optional<NDArray> result =
+                    results.size() == parts.size() ? Optional.of(results.get(part)) : Optional.empty();
+            if (meanings.areModels(A)) result.ifPresent(meanings::models);
+            if (meanings.areModels(A)
+                    && (use == MessageMeanings.Use.AVERAGED || ofModels)
+                    && !declared.isRelativeToZero(part, A)) meanings.sent(true);
+            else note(words, declared, part, A, A.size() / step.clients.length, use, result);
+        }
+    }
+
+    private String words(MessageSpec declared) {
+        return declared.name().isEmpty() ? "message " + ++calls.unnamed : UsageRecorder.words(declared.name());
+    }
+
+    /** Notes one part, which has so many numbers for each client and is not known to be the models. */
+    private void note(
+            String words,
+            MessageSpec declared,
+            int part,
+            NDArray A,
+            long size,
+            MessageMeanings.Use use,
+            Optional<NDArray> result) {
+        MessageKind kind = declared.kind(part);
+        if (!A.getDataType().isFloating()
+                || size == 0
+                || meanings.isNumber(size)
+                || (kind != MessageKind.MODEL && kind != MessageKind.SHARES)) return;
+        boolean gradient = meanings.areGradients(A), hasKind = !declared.kinds().isEmpty();
+        if (declared.reference(part, A).isPresent() || declared.countsShares())
+            meanings.sent(!declared.isRelativeToZero(part, A));
+        else if (gradient) {
+            meanings.sent(false);
+            if (!hasKind) meanings.unclear(words, use, Lack.KIND, result);
+        } else if (hasKind) {
+            meanings.sent(true);
+            if (use == MessageMeanings.Use.AVERAGED) meanings.unclear(words, use, Lack.REFERENCE, result);
+        } else
+            meanings.unclear(
+                    words, use, component(step.state, A).isPresent() ? Lack.MEANING_OF_OTHER : Lack.MEANING, result);
     }
 
     private NDList mixed(NDList parts, MessageRules rules) {
@@ -237,16 +336,9 @@ public final class StepMessages implements Messages {
 
     private List<List<Message>> received(NDList parts, MessageSpec declared) {
         requireOwnMerge();
-        if (network.connected()
-                && !plan.shipped()
-                && MessageRules.ofInbox(plan, declared).leavesModelsUncorrected(parts))
-            network.usage()
-                    .assumed("does not say of which kind an array is that it reads with received(parts), so that"
-                            + " arrives without the compression's consensus step. If it is a model, declare MessageKind.MODEL, and otherwise"
-                            + " messages().relativeTo(MessageReference.ZERO)");
-        return reading.ofInbox(
-                declared,
-                network.received(parts, sending(parts, withoutShares(declared), Merge.INBOX, Optional.empty())));
+        MessageRules rules = sending(parts, withoutShares(declared), Merge.INBOX, Optional.empty());
+        noteMeanings(parts, declared, MessageMeanings.Use.READ, new NDList());
+        return reading.ofInbox(declared, network.received(parts, rules));
     }
 
     @Override
@@ -257,8 +349,14 @@ public final class StepMessages implements Messages {
     @Override
     public List<List<Message>> relay(BiFunction<Integer, Integer, NDList> message, MessageKind... kinds) {
         MessageRules rules = addressing(withoutShares(spec.of(kinds)));
+        String words = words(spec);
+        network.beginPhase();
         return reading.ofInbox(
-                spec, network.relay((i, j) -> checked(i, message.apply(i, j), rules), rules, step.scope));
+                spec,
+                network.relay(
+                        (i, j) -> checked(words, i, message.apply(i, j), rules, MessageMeanings.Use.READ),
+                        rules,
+                        step.scope));
     }
 
     private static MessageSpec withoutShares(MessageSpec declared) {
@@ -277,9 +375,15 @@ public final class StepMessages implements Messages {
     }
 
     /** The parts of a message that a row's client sends to one receiver; there may be none. */
-    NDList checked(int row, NDList parts, MessageRules rules) {
+    NDList checked(String words, int row, NDList parts, MessageRules rules, MessageMeanings.Use use) {
         if (parts == null || parts.isEmpty()) return parts;
         rules.spec().check(parts, step.clients.length, false);
+        for (int part = 0; part < parts.size(); part++) {
+            NDArray A = parts.get(part);
+            if (A != null && calls.noted.add(List.of(words, use, part, A.size(), A.getDataType())))
+                note(words, rules.spec(), part, A, A.size(), use, Optional.empty());
+        }
+        if (use == MessageMeanings.Use.ANSWER) return parts;
         network.usage().sentEnvelope(parts, rules);
         network.usage().carries(parts, rules, false);
         for (int part = 0; step.search != null && part < parts.size(); part++)
@@ -318,6 +422,7 @@ public final class StepMessages implements Messages {
                 "keepLocalLayers(merged, own) needs two arrays of the shape of the models, got " + merged.getShape()
                         + " and " + own.getShape());
         calls.keptLocalLayers = true;
+        meanings.turnedOutModels(merged);
         return joined(localColumns.shared(Fusion.read(merged)), localColumns.local(Fusion.read(own)));
     }
 
@@ -332,7 +437,10 @@ public final class StepMessages implements Messages {
         return joined(localColumns.shared(numbers), localColumns.local(numbers).zerosLike());
     }
 
-    void endedWith(NDArray models) {
+    void endedWith(Record state) {
+        NDArray models = ((Algorithm.State) state).models();
+        meanings.turnedOutModels(models);
+        meanings.check();
         calls.endedWithResult = isResult(models);
         boolean changed = calls.result.isPresent() && !calls.results.contains(models);
         if (changed && (calls.sentState || step.gradientCalls() > calls.gradientsAtResult))
@@ -398,16 +506,36 @@ public final class StepMessages implements Messages {
 
     @Override
     public NDArray participating() {
-        double[] there = new double[step.clients.length];
-        for (int row = 0; step.learning && row < there.length; row++)
-            if (step.local.outcome().participates(step.clients[row])) there[row] = 1;
-        return step.column(there);
+        return column(row -> step.learning && step.local.outcome().present(step.clients[row]));
+    }
+
+    private NDArray column(IntPredicate row) {
+        return step.column(IntStream.range(0, step.clients.length)
+                .mapToDouble(k -> row.test(k) ? 1 : 0)
+                .toArray());
+    }
+
+    @Override
+    public NDArray arrived() {
+        if (!plan.served() || !network.connected()) return participating();
+        Records.require(
+                ((Exchange) network).hasUploaded(),
+                "arrived() needs an upload earlier in this step, got none; call it after mix or toServer");
+        ((Exchange) network).acknowledgeLast();
+        return counted();
+    }
+
+    /** 1 for each client that takes part, unless its last upload was dropped. */
+    private NDArray counted() {
+        return network instanceof Exchange exchange && exchange.hasUploaded()
+                ? column(exchange::reachedServer)
+                : participating();
     }
 
     @Override
     public NDArray participantsShare() {
         network.usage().readShare();
-        return step.local.outcome().participantsShare(step.clients, step.totalSamples(), weights -> participating()
+        return step.local.outcome().participantsShare(step.clients, step.totalSamples(), weights -> counted()
                 .mul(step.column(weights))
                 .sum());
     }

@@ -16,7 +16,6 @@ import grapevine.simulation.internal.SavedRunChecks;
 import grapevine.simulation.internal.States;
 import grapevine.simulation.internal.cost.Durations;
 import grapevine.simulation.internal.cost.Traffic;
-import grapevine.simulation.internal.cost.Transfer;
 import grapevine.simulation.internal.links.Post;
 import grapevine.simulation.internal.links.RoundLinks;
 import grapevine.simulation.internal.links.RoundOutcome;
@@ -33,7 +32,6 @@ import grapevine.simulation.internal.network.SilentNetwork;
 import grapevine.simulation.internal.plan.LocalColumns;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -124,6 +122,7 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
             if (!calls.finite(work.after, work.last)) throw diverged(outcome, cohort, work.local.clients());
             protocol.ifPresent(own -> own.recount(round(), work.sent));
             clock.addMissed(work.sent);
+            work.countDropouts();
             if (work.sent.bytes > budget - traffic.bytes) return Ending.OVER_BUDGET;
             end(work, cohort, page);
             return Ending.DONE;
@@ -144,7 +143,7 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
                 : new RoundDuration(plan, t, durations, trace)
                         .of(local, work.sent, !(algorithm instanceof SendsNothing));
         protocol.ifPresent(own -> own.warnIfStopped(t));
-        noteDiscardedState(work);
+
         if (cohort.isEmpty()) writable.clear();
         S all = cohort.map(some -> local.memory().sharesAll() ? state() : merged(some, work))
                 .orElse(work.after);
@@ -154,34 +153,17 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
                 .map(weights -> States.changed(all, (name, X) -> weights.in((NDArray) X)))
                 .orElse(all);
         NDArray before = state().models();
-        commit(next, local, work.keeping);
+        commit(next, local, work.local.outcome()::present);
         work.exchange.commit();
         page.ifPresent(MessageLog.Page::end);
         usage().endRound();
         for (RoundMemory each : memory.all()) each.end(t);
         time = clock.end(duration);
         clock.commit(before, traffic);
+        for (int client : work.dropouts) traffic.addJob(client, 0, work.downloads);
         turnout.count(local.outcome());
         traffic.add(work.sent, plan.mixing().timeline().selects() ? new double[0] : durations.busy);
         peer().ifPresent(real -> traffic.replace(real.messagesSent(), real.bytesSent(), null));
-    }
-
-    /** Tells the author of an algorithm that has not chosen a rule when a dropped upload has cost a client its own state. */
-    private void noteDiscardedState(Work work) {
-        if (!plan.served() || plan.channel().drop() == 0 || plan.shipped() || RunPlan.statesRuleForDrops(algorithm))
-            return;
-        RoundOutcome outcome = work.local.outcome();
-        IntPredicate dropped = client -> outcome.present(client) && !work.heard.test(client);
-        boolean ownModels = plan.phased()
-                ? !outcome.unanswered() && !work.local.memory().sharesAll()
-                : localColumns().any() || buffers.save() != null;
-        boolean ownRows = Records.components(state()).entrySet().stream()
-                .anyMatch(part -> !part.getKey().equals("models") && Rows.perClient(part.getValue(), clients.length));
-        if (work.local.memory().changedBy(dropped)
-                || ((ownModels || ownRows) && IntStream.of(work.local.clients()).anyMatch(dropped)))
-            usage().assumed(
-                            "does not say what a client keeps if its upload is dropped, so such clients lost all that they had computed in"
-                                    + " that round. Override keepsStateIfDropped(): true keeps their own state, and false suits state that must match the server's");
     }
 
     /** A real peer cannot repeat the round to find the cause, since that would send its messages again. */
@@ -200,10 +182,10 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
         if (!plan.shipped() && plan.consensus() == null)
             cohort.requireOneModel(
                     work.after.models(),
-                    work.heard,
+                    work.answered,
                     name,
                     plan.calls(work.local.counts().most()) > 1);
-        S merged = cohort.merged(state(), work.after, work.heard, work.keeping, writable);
+        S merged = cohort.merged(state(), work.after, work.answered, work.local.outcome()::present, writable);
         if (cohort.served()) fromServer = Optional.of(merged.models());
         return merged;
     }
@@ -212,8 +194,9 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
     private final class Work {
         final Traffic sent;
         final LocalRound local;
-        final IntPredicate heard; // the clients that are present, and have lost no upload
-        final IntPredicate keeping; // the clients that keep what they have computed
+        final boolean answered; // whether a server has a new model for its clients
+        final int[] dropouts;
+        List<Long> downloads = List.of(); // the bytes of each message to one of these
         final S after;
         Exchange exchange; // the last one
         Step last;
@@ -243,8 +226,9 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
             exchange = beginExchange(0, first, now);
             last = begin(now, steps, exchange);
             now = gossiped(ended(now, calls.step(now, last)));
-            heard = heard(outcome);
-            keeping = plan.keepsStateIfDropped() ? outcome::present : heard;
+            sent.countAcknowledgements();
+            dropouts = outcome.dropouts();
+            answered = IntStream.of(active).anyMatch(outcome::present) && !exchange.leftUnanswered();
             after = cohort.isEmpty() ? withAbsent(now) : now;
         }
 
@@ -298,27 +282,27 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
             return now;
         }
 
-        /** A client that has sent no upload has lost none. */
-        private IntPredicate heard(RoundOutcome outcome) {
-            BitSet uploading = new BitSet();
-            for (Transfer call : sent.calls())
-                if (call.leg() == Transfer.Leg.TO_SERVER)
-                    call.forEach((row, same, bytes) -> uploading.set(sent.clients[row]));
-            return client -> uploading.get(client) ? outcome.contributes(client) : outcome.present(client);
+        /** The server does not know who has left, and sends to them too. */
+        void countDropouts() {
+            if (dropouts.length > 0)
+                downloads = sent.countDropouts(dropouts.length, local.outcome().present().length);
         }
 
-        /** The state in which clients that keep nothing have their earlier rows; with a server, they get its shared layers. */
+        /**
+         * The state in which absent clients have their earlier rows. With a server, all have its shared layers, which stay as they
+         * were if no upload has arrived.
+         */
         private S withAbsent(S now) {
             if (peerClient().isPresent())
                 return States.where(Rows.mask(clients.length, local.outcome()::computes), now, name -> true, state());
-            boolean[] there = Rows.mask(clients.length, keeping);
-            if (IntStream.of(clients).allMatch(heard) || local.memory().sharesAll()) return now;
-            boolean answered = cohorts.oneModel() && IntStream.of(clients).anyMatch(heard);
-            boolean stays = !answered && cohorts.oneModel() && cohorts.separable(); // the server's model
-            S kept = States.where(there, now, name -> !(answered && name.equals("models")), state());
+            boolean[] there = Rows.mask(clients.length, local.outcome()::present);
+            boolean ofServer = cohorts.oneModel();
+            if ((Rows.all(there) && (answered || !ofServer)) || local.memory().sharesAll()) return now;
+            S kept = States.where(there, now, name -> !(ofServer && name.equals("models")), state());
+            if (ofServer && !answered)
+                kept = States.where(new boolean[clients.length], kept, "models"::equals, state());
             LocalColumns columns = localColumns();
-            if (stays) kept = States.where(new boolean[clients.length], kept, "models"::equals, state());
-            if (!(answered || stays) || !columns.any()) return kept;
+            if (!ofServer || !columns.any()) return kept;
             NDArray common = columns.shared(kept.models());
             NDArray own = Rows.where(there, columns.local(now.models()), columns.local(state().models()));
             return States.changed(kept, (name, value) -> name.equals("models") ? columns.joined(common, own) : value);
@@ -327,11 +311,6 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
 
     private boolean sharesInTransit() {
         return memory.all().stream().anyMatch(each -> !each.shares.isEmpty());
-    }
-
-    @Override
-    public NDArray serverModel(NDManager owner) {
-        return equalModels() ? Rows.window(state().models(), 0, owner) : super.serverModel(owner);
     }
 
     @Override

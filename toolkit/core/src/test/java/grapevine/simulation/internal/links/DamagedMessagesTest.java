@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,7 +68,7 @@ class DamagedMessagesTest {
     private static NDArray heard(int round, Compression compression, NDList said) {
         FaultDraws fates = new FaultDraws(new Channel().flipBits(0.5), new RandomStreams(0), round, 0);
         Delivery.Odd flip = new Delivery.Odd(RECEIVER, SENDER, 0.5, Delivery.Kind.FLIPPED);
-        DamagedMessages oddities = new DamagedMessages(fates, 0, null, compression);
+        DamagedMessages oddities = new DamagedMessages(fates, 0, null, compression, Map.of());
         return oddities.heardBy(RECEIVER, List.of(flip), said).get(SENDER).head();
     }
 
