@@ -52,7 +52,9 @@ CORRECTIONS: dict[str, Callable[[Case], bool]] = {
     "exchanges are computed when they begin": lambda case: case.has("shipped", "pairs", "timed"),
 }
 # Patterns, and what replaces them in both warnings before these are compared.
-REWORDED: dict[str, str] = {}
+REWORDED: dict[str, str] = {
+    r".*(had no effect|not set the number of steps), since \S+ has called (neither me\.steps|none of local).*": "",
+}
 
 
 def verdict(case: Case) -> str:

@@ -156,7 +156,7 @@ class RightDefaultsTest {
         }
         assertEquals(
                 List.of(
-                        "warning: LocalEpochs has had no effect, since RightDefaultsTest.WarmingUp has called none of"
+                        "warning: LocalEpochs has not set the number of steps, since RightDefaultsTest.WarmingUp has called none of"
                                 + " local().descend, iterate and clientSteps().",
                         "warning: Momentum has had no effect, since the clients of RightDefaultsTest.WarmingUp have computed"
                                 + " no gradients."),

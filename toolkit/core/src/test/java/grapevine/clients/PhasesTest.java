@@ -263,11 +263,22 @@ class PhasesTest {
                         .time());
     }
 
+    /** The setting also chooses the mini-batches, so that they are those of the matrix form. */
+    @Test
+    void localStepsThatTheClientsTakeAreNotReported() {
+        for (var twoSteps : List.of(
+                each(me -> me.model().train(0.1, 2)),
+                each(me -> me.repeat(2, k -> me.model().gradient()))))
+            assertEquals(List.of(), StandardError.warningsOf(() -> RING.localSteps(2)
+                    .algorithm(twoSteps)
+                    .run(2)));
+    }
+
     @Test
     void ignoredOptionsAreReported() {
         assertEquals(
                 List.of(
-                        "warning: localSteps(3) has had no effect, since Phased has called neither me.steps() nor train without a number of steps."),
+                        "warning: localSteps(3) has not set the number of steps, since Phased has called neither me.steps() nor train without a number of steps."),
                 StandardError.warningsOf(() -> RING.localSteps(3)
                         .algorithm(each(me -> me.model().train(0.1, 2)))
                         .run(2)));

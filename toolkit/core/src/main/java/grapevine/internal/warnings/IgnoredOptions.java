@@ -205,7 +205,7 @@ final class IgnoredOptions {
             warnings.add("The server's model has had no effect, since the server of " + algorithm
                     + " has sent nothing; begin the round with server.shareModel().");
         boolean phased = setup.algorithm() instanceof ClientAlgorithm;
-        String noSteps = " has had no effect, since " + algorithm
+        String noSteps = " has not set the number of steps, since " + algorithm
                 + (phased
                         ? " has called neither me.steps() nor train without a number of steps."
                         : " has called none of local().descend, iterate and clientSteps().");

@@ -188,7 +188,8 @@ public final class Phases implements Federation {
             client.work.batches.forEach(step::counted);
             client.work.points.forEach(point -> step.visited(client.id, point));
             step.local.requests().computedInPhases(router.row(client.id()), client.work.gradients);
-            network.usage().worked(client.work.usedSteps, client.work.gradients > 0);
+            boolean tookSteps = plan.training().work() == null && client.work.gradients == plan.steps(client.id);
+            network.usage().worked(client.work.usedSteps || tookSteps, client.work.gradients > 0);
             if (client.work.scheduled) scheduled = true;
             options.add(client.work.options);
             client.work.assumptions.forEach(network.usage()::assumed);
