@@ -267,6 +267,11 @@ class HouseTest {
         room(
                         "teaching",
                         "grapevine.internal.code",
+                        "grapevine.internal.settings",
+                        "grapevine.attacks",
+                        "grapevine.channel",
+                        "grapevine.consensus",
+                        "grapevine.training",
                         "grapevine.data",
                         "grapevine.tasks",
                         "grapevine.core..",

@@ -2,6 +2,7 @@ package grapevine.teaching;
 
 import grapevine.core.Algorithm;
 import grapevine.core.ClientAlgorithm;
+import grapevine.core.Records;
 import grapevine.core.internal.FailedChecks;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -63,10 +64,50 @@ public final class Laws {
      * numbers.
      */
     public static Laws of(Algorithm<?> algorithm) {
-        if (algorithm == null)
-            throw new IllegalArgumentException(
-                    "Laws.of(algorithm) needs an algorithm such as new GossipSgd(), got null");
-        return new Laws(algorithm);
+        return new Laws(required("of(algorithm)", algorithm));
+    }
+
+    /**
+     * Tests that the state of a client or a server depends only on its own data and on the messages that it has received.
+     *
+     * <pre>{@code Laws.locality(new Mine(0.1))}</pre>
+     *
+     * <p>Eight clients run on a graph and with a server, under faults, compression, attacks, asynchrony and training
+     * options. Each experiment is repeated with other data for one client. As long as no different message has reached a
+     * party, its state, its memory and its test scores must stay the same, bit for bit. That takes a few seconds.
+     */
+    public static Findings locality(Algorithm<?> algorithm) {
+        Trial trial = Trial.of(required("locality(algorithm)", algorithm));
+        return new Findings(
+                "a party knows only its own data and what it has received",
+                HiddenChange.scenarios(trial),
+                scenario -> new HiddenChange(scenario, algorithm)
+                        .broken()
+                        .or(() -> scenario.isPlain(trial) ? Law.ONE_LINK.brokenBy(algorithm) : Optional.empty()));
+    }
+
+    /**
+     * Tests that two algorithms are the same method, and lists the options under which they part.
+     *
+     * <pre>{@code Laws.same(new Mine(0.1), new FedAvg(0.1))}</pre>
+     *
+     * <p>Eight clients run both on a graph and with a server, under faults, compression, attacks, defences, deadlines,
+     * asynchrony and training options. After each round, the models, the tested model, the metrics, the bytes, the
+     * messages and the time must agree up to rounding. An option that only one of them refuses is listed too. That takes
+     * a few seconds.
+     */
+    public static Findings same(Algorithm<?> one, Algorithm<?> other) {
+        Trial first = Trial.of(required("same(one, other)", one)),
+                second = Trial.of(required("same(one, other)", other));
+        return new Findings(
+                "the two algorithms are the same",
+                Scenario.of(new Trial(one, first.network(), first.data() || second.data())),
+                scenario -> new Equivalence(scenario).broken(one, other));
+    }
+
+    private static Algorithm<?> required(String call, Algorithm<?> algorithm) {
+        Records.require(algorithm != null, "Laws." + call + " needs an algorithm such as new GossipSgd(), got null");
+        return algorithm;
     }
 
     /**
@@ -127,11 +168,15 @@ public final class Laws {
         return broken.get(law)
                 .map(why ->
                         onData && law == Law.STEPS ? "It was tried on ten classes of digits, with mlp(8). " + why : why)
-                .map(why -> "no   " + law + why.replaceAll("(.{1,90})( +|$)", "\n        $1"))
+                .map(why -> "no   " + law + indented(why))
                 .orElse("yes  " + law
                         + (onData && law == Law.OPTIMUM
                                 ? "\n        The algorithm needs data, so this only says that it lowers the loss on digits."
                                 : ""));
+    }
+
+    static String indented(String text) {
+        return text.replaceAll("(.{1,90})( +|$)", "\n        $1");
     }
 
     /** One line per law. */

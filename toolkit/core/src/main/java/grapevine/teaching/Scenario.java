@@ -1,0 +1,161 @@
+package grapevine.teaching;
+
+import static grapevine.teaching.Trial.N;
+
+import grapevine.attacks.ALittleIsEnough;
+import grapevine.attacks.GaussianNoise;
+import grapevine.attacks.SignFlip;
+import grapevine.channel.Availability;
+import grapevine.channel.Channel;
+import grapevine.channel.Choco;
+import grapevine.channel.Clocks;
+import grapevine.channel.ExponentialTime;
+import grapevine.channel.Qsgd;
+import grapevine.channel.Quantized;
+import grapevine.channel.RandomK;
+import grapevine.channel.Timing;
+import grapevine.channel.TopK;
+import grapevine.consensus.CentredClipping;
+import grapevine.consensus.CoordinateMedian;
+import grapevine.core.Algorithm;
+import grapevine.core.Records;
+import grapevine.core.Task;
+import grapevine.graph.RandomEdges;
+import grapevine.graph.Topology;
+import grapevine.internal.code.Text;
+import grapevine.internal.settings.Lineage;
+import grapevine.internal.settings.OwnTask;
+import grapevine.internal.settings.Setup;
+import grapevine.schedules.CosineDecay;
+import grapevine.simulation.Attackers;
+import grapevine.simulation.Simulation;
+import grapevine.training.ClassWeights;
+import grapevine.training.LocalEpochs;
+import grapevine.training.LocalLayers;
+import grapevine.training.Momentum;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The options of a small experiment, under which a law is tried.
+ *
+ * @param calls that choose the options, without the graph
+ * @param data whether the clients learn digits instead of quadratics
+ * @param batchNorm whether their network has batch normalisation
+ */
+record Scenario(Setup setup, String calls, boolean data, boolean batchNorm) {
+
+    /** The scenarios of a graph that suits the algorithm, and those of a server. Each list begins with the plain one. */
+    static List<List<Scenario>> of(Trial trial) {
+        Topology graph =
+                switch (trial.network()) {
+                    case RING, SERVER -> Topology.ring(N);
+                    case CHAIN, COMPLETE -> trial.network().of(N).topology();
+                };
+        return Stream.of(graph, Topology.federated(N, N))
+                .map(topology -> new Scenario(Setup.on(topology), "", trial.data(), false).variants())
+                .toList();
+    }
+
+    private List<Scenario> variants() {
+        Channel perfect = new Channel(), lossy = perfect.drop(0.4), sparse = perfect.compress(new TopK(0.4));
+        Availability churn = new Availability().churn(0.3);
+        Timing timed = new Timing().compute(new ExponentialTime(1)).link(new ExponentialTime(0.5));
+        Attackers flipping = new Attackers(1, new SignFlip());
+        Scenario dropped = with("channel", lossy), digits = new Scenario(setup, calls, true, false);
+        Scenario normalised = new Scenario(setup, calls, true, true);
+        List<Scenario> all = new ArrayList<>(List.of(this, dropped));
+        all.addAll(each("localSteps", 3));
+        all.addAll(each("schedule", new CosineDecay(10)));
+        all.addAll(each("availability", churn, new Availability().crash(1, 0)));
+        for (var compression : List.of(
+                new Quantized(4),
+                new Qsgd(8),
+                new RandomK(0.6),
+                new TopK(0.4).feedback(false),
+                new Choco(new Quantized(4), 0.5))) all.add(with("channel", perfect.compress(compression)));
+        all.addAll(each("channel", sparse, sparse.drop(0.4)));
+        all.add(with("channel", sparse).with("availability", churn));
+        all.addAll(each(
+                "attack",
+                flipping,
+                new Attackers(1, new GaussianNoise()),
+                new Attackers(1, new SignFlip().onUpdates())));
+        all.addAll(dropped.each("attack", new Attackers(2, new ALittleIsEnough())));
+        all.addAll(with("attack", flipping).each("consensus", new CoordinateMedian(), new CentredClipping(0.5)));
+        all.addAll(with("timing", timed).each("channel", perfect, sparse.bandwidth(100)));
+        all.addAll(digits.each("trainWith", List.of(new Momentum(0.5)), List.of(new LocalEpochs(1))));
+        all.addAll(digits.with("channel", lossy)
+                .each("trainWith", List.of(new ClassWeights()), List.of(new LocalLayers(1))));
+        all.addAll(normalised.each("channel", perfect, lossy));
+        if (setup.served()) {
+            Scenario sampled = with("topology", Topology.federated(N, 3));
+            all.addAll(sampled.each("channel", perfect, lossy, sparse, perfect.compressAnswers(new TopK(0.4))));
+            all.addAll(
+                    each("channel", perfect.compressAnswers(new Quantized(4)), sparse.compressAnswers(new TopK(0.4))));
+            all.addAll(each("timing", timed.deadline(1.5), timed.waitFor(3), timed.buffer(2)));
+            all.add(normalised.with("topology", sampled.setup.topology()));
+        } else {
+            Availability split = new Availability().split(0, 100, 0, 1, 2, 3);
+            all.addAll(each(
+                    "channel",
+                    perfect.staleness(2),
+                    perfect.delay(2),
+                    perfect.reorder(0.4),
+                    perfect.duplicate(0.4),
+                    perfect.flipBits(0.2).checksums(true),
+                    sparse.staleness(1)));
+            all.addAll(with("graphs", new RandomEdges(0.5)).each("channel", perfect, sparse));
+            all.addAll(List.of(with("availability", split), normalised.with("availability", split)));
+            all.addAll(with("timing", new Timing().clocks(Clocks.clients(1))).each("channel", perfect, sparse));
+            all.addAll(with("timing", timed.clocks(Clocks.clients(1))).each("channel", lossy, sparse.bandwidth(100)));
+            all.addAll(each("timing", new Timing().clocks(Clocks.edges(1).computing(1))));
+        }
+        return all;
+    }
+
+    private Scenario with(String option, Object value) {
+        return new Scenario(setup.with(option, value), calls + call(option, value), data, batchNorm);
+    }
+
+    private String call(String option, Object value) {
+        if (value instanceof Topology) return "";
+        if (value instanceof Attackers some) return ".attack(" + some.clients() + ", " + Text.of(some.attack()) + ")";
+        if (!List.of("channel", "availability", "timing").contains(option))
+            return "." + option + "(" + Text.of(value instanceof List<?> one ? one.get(0) : value) + ")";
+        String changes = Text.changes((Record) Records.components(setup).get(option), (Record) value),
+                x = option.substring(0, 1);
+        return "".equals(changes)
+                ? ""
+                : "." + option + "(" + (changes == null ? Text.of(value) : x + " -> " + x + changes) + ")";
+    }
+
+    /** Whether it has no options, and the network of a trial. */
+    boolean isPlain(Trial trial) {
+        return calls.isEmpty()
+                && !batchNorm
+                && setup.topology().participants() == (trial.network() == Trial.Network.SERVER ? N : 0);
+    }
+
+    private List<Scenario> each(String option, Object... values) {
+        return Stream.of(values).map(value -> with(option, value)).toList();
+    }
+
+    /** More for pairwise exchanges, since a round is then a single one. */
+    int rounds() {
+        return setup.timing().clocks() == null ? 5 : 15;
+    }
+
+    /** A run before its first round. It leaves the task open. */
+    Simulation<?> start(Algorithm<?> algorithm, Task task) {
+        Setup whole = setup.with("learning", new OwnTask(task)).with("algorithm", algorithm);
+        return Lineage.NONE.start(whole.with("batch", data ? DigitsTask.BATCH : 1), null, true);
+    }
+
+    /** The calls that choose the options. */
+    @Override
+    public String toString() {
+        return setup.topology().name() + calls + (batchNorm ? ", with batch normalisation" : data ? ", on digits" : "");
+    }
+}

@@ -1,0 +1,167 @@
+package grapevine.teaching;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import ai.djl.ndarray.NDArray;
+import grapevine.algorithms.FedAvg;
+import grapevine.algorithms.GossipSgd;
+import grapevine.algorithms.GradientTracking;
+import grapevine.core.Algorithm;
+import grapevine.core.ClientAlgorithm;
+import grapevine.core.Federation;
+import grapevine.core.MessageKind;
+import grapevine.core.Round;
+import grapevine.core.Server;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The methods that the manual writes out are the shipped ones, under every option. */
+@Tag("slow")
+class SameLawTest {
+    private static final double RATE = 0.1;
+
+    /** From docs/guide/client-by-client.md. */
+    record AsMatrix(double learningRate) implements Algorithm<AsMatrix.State> {
+        record State(NDArray models) implements Algorithm.State {}
+
+        @Override
+        public State init(NDArray X0) {
+            return new State(X0);
+        }
+
+        @Override
+        public State step(State state, Round round) {
+            NDArray X = state.models();
+            return new State(round.mix(X.sub(round.gradients(X).mul(round.scheduled(learningRate)))));
+        }
+    }
+
+    /** From the same page, and with a call for each neighbour. */
+    record PerClient(double learningRate, boolean oneByOne) implements ClientAlgorithm {
+        @Override
+        public void round(Federation all) {
+            all.clients(me -> {
+                me.model().train(learningRate);
+                if (!oneByOne) me.sendToNeighbors("model", me.model().weights());
+                else
+                    for (int j : me.neighbors())
+                        me.sendTo(j, "model", me.model().weights());
+            });
+            all.clients(me -> me.model().set(me.inbox("model").weightedMean()));
+        }
+    }
+
+    /** From docs/how-to/own-messages.md. */
+    record Served(double learningRate) implements ClientAlgorithm {
+        @Override
+        public void round(Federation all) {
+            all.server(Server::shareModel);
+            all.clients(me -> {
+                me.model().train(learningRate);
+                me.sendToServer("model", me.model().weights());
+            });
+            all.server(server -> server.model().set(server.inbox("model").weightedMean()));
+        }
+    }
+
+    record ByUpdate(double learningRate) implements ClientAlgorithm {
+        @Override
+        public void round(Federation all) {
+            all.server(Server::shareModel);
+            all.clients(me -> {
+                NDArray start = me.model().weights();
+                me.model().train(learningRate);
+                me.sendToServer("update", me.model().weights().sub(start)).as(MessageKind.SHARES);
+            });
+            all.server(server -> {
+                if (server.inbox("update").isEmpty()) return;
+                server.model()
+                        .set(server.model().weights().add(server.inbox("update").weightedMean()));
+            });
+        }
+    }
+
+    /** From docs/reference/algorithms.md. */
+    record Tracking(double learningRate) implements Algorithm<Tracking.State> {
+        record State(NDArray models, NDArray tracker, NDArray gradients) implements Algorithm.State {}
+
+        @Override
+        public State init(NDArray X0) {
+            return new State(X0, X0.zerosLike(), X0.zerosLike());
+        }
+
+        @Override
+        public State step(State s, Round round) {
+            NDArray G = round.gradients(s.models());
+            NDArray Y =
+                    round.messages().mix(s.tracker(), MessageKind.SHARES).add(G).sub(s.gradients());
+            return new State(round.mix(s.models().sub(Y.mul(round.scheduled(learningRate)))), Y, G);
+        }
+    }
+
+    static Stream<Arguments> writtenOut() {
+        return Stream.of(
+                Arguments.of(new AsMatrix(RATE), new GossipSgd(RATE)),
+                Arguments.of(new PerClient(RATE, false), new GossipSgd(RATE)),
+                Arguments.of(new PerClient(RATE, true), new PerClient(RATE, false)),
+                Arguments.of(new Served(RATE), new FedAvg(RATE)),
+                Arguments.of(new ByUpdate(RATE), new FedAvg(RATE)),
+                Arguments.of(new Tracking(RATE), new GradientTracking(RATE)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("writtenOut")
+    void aMethodOfTheManualIsTheSameInEveryForm(Algorithm<?> one, Algorithm<?> other) {
+        Findings findings = Laws.same(one, other);
+        assertTrue(findings.hold(), () -> one + " and " + other + "\n" + findings);
+    }
+
+    /** FedAvg with a mistake: one local step whatever the experiment says, or a message too many. */
+    record Mistaken(boolean oneStep) implements ClientAlgorithm {
+        @Override
+        public void round(Federation all) {
+            all.server(Server::shareModel);
+            all.clients(me -> {
+                me.model().train(RATE, oneStep ? 1 : me.steps());
+                me.sendToServer("model", me.model().weights());
+                if (!oneStep) me.sendToServer("again", me.model().weights());
+            });
+            all.server(server -> server.model().set(server.inbox("model").weightedMean()));
+        }
+    }
+
+    @Test
+    void onlyTheOptionsUnderWhichTwoAlgorithmsPartAreListed() {
+        Map<String, String> broken =
+                Laws.same(new Mistaken(true), new Served(RATE)).broken();
+        assertEquals(
+                List.of("federated(8, 8).localSteps(3)", "federated(8, 8).trainWith(new LocalEpochs(1)), on digits"),
+                List.copyOf(broken.keySet()));
+        assertTrue(broken.values().stream().allMatch(why -> why.startsWith("models after round 1: ")));
+    }
+
+    @Test
+    void costsCountAlthoughTheModelsAreEqual() {
+        // Each of eight clients has a download and one or two uploads, of five numbers in float64.
+        assertEquals(
+                Map.of(
+                        "federated(8, 8)",
+                        "bytes after round 1: 960 and 640; messages after round 1: 24 and 16. So no options were tried on this network."),
+                Laws.same(new Mistaken(false), new Served(RATE)).broken());
+    }
+
+    @Test
+    void aNetworkThatOnlyOneRefusesIsListed() {
+        Findings findings = Laws.same(new Served(RATE), new GossipSgd(RATE));
+        assertFalse(findings.hold());
+        assertTrue(findings.broken().get("ring(8)").startsWith("Only the second runs."), findings::toString);
+    }
+}
