@@ -43,7 +43,7 @@ record Equivalence(Scenario scenario) {
         return apart.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", apart.values()) + ".");
     }
 
-    /** The two numbers that are farthest apart, unless rounding explains that. Digits are learned in float32. */
+    /** The two numbers that are farthest apart, unless rounding explains that. Networks learn in float32. */
     private Optional<String> difference(double[] one, double[] other) {
         if (one.length != other.length) return Optional.of(one.length + " and " + other.length + " numbers");
         double tolerance = scenario.data() ? 1e-4 : 1e-6;
@@ -59,9 +59,7 @@ record Equivalence(Scenario scenario) {
         List<Map<String, double[]>> rounds = new ArrayList<>();
         double[][] curvature = Trial.random(1), center = Trial.random(2);
         for (double[] row : curvature) Arrays.setAll(row, k -> 1 + row[k] / 4);
-        try (Task task = scenario.data()
-                        ? DigitsTask.of(center, scenario.batchNorm())
-                        : Quadratic.of(curvature, center);
+        try (Task task = scenario.data() ? scenario.classification(center) : Quadratic.of(curvature, center);
                 Simulation<?> run = scenario.start(algorithm, task)) {
             run.run(scenario.rounds(), t -> rounds.add(values(run)));
             return new Course(rounds, Optional.empty());

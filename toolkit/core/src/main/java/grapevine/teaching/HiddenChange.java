@@ -145,7 +145,7 @@ record HiddenChange(Scenario scenario, Algorithm<?> algorithm) {
             if (!served) start[changed] = Trial.random(10)[0];
         }
         List<Moment> moments = new ArrayList<>();
-        try (Task task = scenario.data() ? DigitsTask.of(center, scenario.batchNorm()) : new Bowls(start, center, 1);
+        try (Task task = scenario.data() ? scenario.classification(center) : new Bowls(start, center, 1);
                 Simulation<?> run = scenario.start(algorithm, task)) {
             run.logMessages();
             run.run(scenario.rounds(), done -> {

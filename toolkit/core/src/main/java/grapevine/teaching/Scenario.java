@@ -18,8 +18,10 @@ import grapevine.channel.TopK;
 import grapevine.consensus.CentredClipping;
 import grapevine.consensus.CoordinateMedian;
 import grapevine.core.Algorithm;
+import grapevine.core.Engines;
 import grapevine.core.Records;
 import grapevine.core.Task;
+import grapevine.data.Points2d;
 import grapevine.graph.RandomEdges;
 import grapevine.graph.Topology;
 import grapevine.internal.code.Text;
@@ -29,22 +31,29 @@ import grapevine.internal.settings.Setup;
 import grapevine.schedules.CosineDecay;
 import grapevine.simulation.Attackers;
 import grapevine.simulation.Simulation;
+import grapevine.tasks.Classification;
+import grapevine.tasks.Models;
+import grapevine.tasks.NormalisedMlp;
 import grapevine.training.ClassWeights;
 import grapevine.training.LocalEpochs;
 import grapevine.training.LocalLayers;
 import grapevine.training.Momentum;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * The options of a small experiment, under which a law is tried.
  *
  * @param calls that choose the options, without the graph
- * @param data whether the clients learn digits instead of quadratics
+ * @param data whether the clients classify points instead of minimising quadratics
  * @param batchNorm whether their network has batch normalisation
  */
 record Scenario(Setup setup, String calls, boolean data, boolean batchNorm) {
+    private static final int EXAMPLES = 200, CLASSES = 4, HIDDEN = 8;
 
     /** The scenarios of a graph that suits the algorithm, and those of a server. Each list begins with the plain one. */
     static List<List<Scenario>> of(Trial trial) {
@@ -63,7 +72,7 @@ record Scenario(Setup setup, String calls, boolean data, boolean batchNorm) {
         Availability churn = new Availability().churn(0.3);
         Timing timed = new Timing().compute(new ExponentialTime(1)).link(new ExponentialTime(0.5));
         Attackers flipping = new Attackers(1, new SignFlip());
-        Scenario dropped = with("channel", lossy), digits = new Scenario(setup, calls, true, false);
+        Scenario dropped = with("channel", lossy), learning = new Scenario(setup, calls, true, false);
         Scenario normalised = new Scenario(setup, calls, true, true);
         List<Scenario> all = new ArrayList<>(List.of(this, dropped));
         all.addAll(each("localSteps", 3));
@@ -85,8 +94,8 @@ record Scenario(Setup setup, String calls, boolean data, boolean batchNorm) {
         all.addAll(dropped.each("attack", new Attackers(2, new ALittleIsEnough())));
         all.addAll(with("attack", flipping).each("consensus", new CoordinateMedian(), new CentredClipping(0.5)));
         all.addAll(with("timing", timed).each("channel", perfect, sparse.bandwidth(100)));
-        all.addAll(digits.each("trainWith", List.of(new Momentum(0.5)), List.of(new LocalEpochs(1))));
-        all.addAll(digits.with("channel", lossy)
+        all.addAll(learning.each("trainWith", List.of(new Momentum(0.5)), List.of(new LocalEpochs(1))));
+        all.addAll(learning.with("channel", lossy)
                 .each("trainWith", List.of(new ClassWeights()), List.of(new LocalLayers(1))));
         all.addAll(normalised.each("channel", perfect, lossy));
         if (setup.served()) {
@@ -147,6 +156,27 @@ record Scenario(Setup setup, String calls, boolean data, boolean batchNorm) {
         return setup.timing().clocks() == null ? 5 : 15;
     }
 
+    /** Points in the plane for a small MLP. Each seed chooses a client's examples, and later clients get more. */
+    Task classification(double[][] seeds) {
+        List<int[]> shares = IntStream.range(0, N)
+                .mapToObj(i -> new SplittableRandom(Arrays.hashCode(seeds[i]))
+                        .ints(0, EXAMPLES)
+                        .distinct()
+                        .limit(16 + 3 * i)
+                        .toArray())
+                .toList();
+        Classification task = new Classification(
+                new Points2d("blobs", CLASSES, 0.45, EXAMPLES, 40, 0).load(),
+                shares,
+                batchNorm
+                        ? new NormalisedMlp(CLASSES, HIDDEN, HIDDEN, NormalisedMlp.Norm.BATCH).get()
+                        : Models.mlp(CLASSES, HIDDEN),
+                Engines.standard(),
+                0);
+        task.prepareFurtherNetworks(IntStream.range(0, EXAMPLES).toArray(), false, false);
+        return task;
+    }
+
     /** A run before its first round. It leaves the task open. */
     Simulation<?> start(Algorithm<?> algorithm, Task task) {
         Setup whole = setup.with("learning", new OwnTask(task)).with("algorithm", algorithm);
@@ -156,6 +186,8 @@ record Scenario(Setup setup, String calls, boolean data, boolean batchNorm) {
     /** The calls that choose the options. */
     @Override
     public String toString() {
-        return setup.topology().name() + calls + (batchNorm ? ", with batch normalisation" : data ? ", on digits" : "");
+        return setup.topology().name()
+                + calls
+                + (batchNorm ? ", with an MLP and batch normalisation" : data ? ", with an MLP" : "");
     }
 }

@@ -14,6 +14,7 @@ import grapevine.core.Federation;
 import grapevine.core.MessageKind;
 import grapevine.core.Round;
 import grapevine.core.Server;
+import grapevine.graph.MixingMatrix;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -94,6 +95,11 @@ class SameLawTest {
         record State(NDArray models, NDArray tracker, NDArray gradients) implements Algorithm.State {}
 
         @Override
+        public void check(MixingMatrix W) {
+            new GradientTracking().check(W); // which the manual leaves out
+        }
+
+        @Override
         public State init(NDArray X0) {
             return new State(X0, X0.zerosLike(), X0.zerosLike());
         }
@@ -143,7 +149,7 @@ class SameLawTest {
         Map<String, String> broken =
                 Laws.same(new Mistaken(true), new Served(RATE)).broken();
         assertEquals(
-                List.of("federated(8, 8).localSteps(3)", "federated(8, 8).trainWith(new LocalEpochs(1)), on digits"),
+                List.of("federated(8, 8).localSteps(3)", "federated(8, 8).trainWith(new LocalEpochs(1)), with an MLP"),
                 List.copyOf(broken.keySet()));
         assertTrue(broken.values().stream().allMatch(why -> why.startsWith("models after round 1: ")));
     }
