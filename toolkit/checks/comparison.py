@@ -50,6 +50,7 @@ class Case:
 # What may change a result, and thereby its warnings. The changelog tells users of each.
 CORRECTIONS: dict[str, Callable[[Case], bool]] = {
     "exchanges are computed when they begin": lambda case: case.has("shipped", "pairs", "timed"),
+    "active learning scores with the model that it has received": lambda case: case.calls("FederatedActiveLearning"),
 }
 # Patterns, and what replaces them in both warnings before these are compared.
 REWORDED: dict[str, str] = {

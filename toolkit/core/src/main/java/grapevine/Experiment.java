@@ -363,12 +363,8 @@ public final class Experiment {
     }
 
     /**
-     * Each client's batch normalisation uses the statistics of its own training examples, and does not send them. By
-     * default they are those of all clients' examples, and count as traffic.
-     *
-     * <p>Shared statistics are what averaging would approach on any connected graph. Each client's first message of a
-     * round carries them as uncompressed float32. The mean model always uses the statistics of all clients. There is no
-     * running average, so a layer's momentum has no effect. {@code run.model()} and its file contain the statistics.
+     * Each client's batch normalisation uses the statistics of its own training examples, and does not send them. That is
+     * so without this call too.
      */
     public Experiment localStatistics() {
         return with("localStatistics", true);

@@ -20,7 +20,6 @@ import grapevine.core.Measurement;
 import grapevine.core.Messages.Message;
 import grapevine.core.Metric;
 import grapevine.core.NotFinite;
-import grapevine.core.Snapshot;
 import grapevine.core.StoppingRule;
 import grapevine.core.internal.MetricTable;
 import grapevine.core.internal.RoundText;
@@ -60,7 +59,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -662,22 +660,34 @@ public final class Run implements AutoCloseable, Drawable {
 
     /**
      * The mean of the honest clients' models as they are now, to predict with or to save. It is the model of the score
-     * {@code meanModelAccuracy}. With {@code LocalLayers} it has the mean of these too, which no client uses.
-     * Clients that have crashed are left out, as in all means.
+     * {@code meanModelAccuracy}. Clients that have crashed are left out, as in all means. If the algorithm has its own
+     * {@code predict}, it is instead the network with which that tests all clients.
      *
-     * @throws IllegalArgumentException if the run learns a task without data
+     * @throws IllegalArgumentException if the run learns a task without data, or has no such model: with {@code
+     *     LocalLayers}, or if the clients' {@code predict} differs
      */
     public synchronized TrainedModel model() {
-        return runner.model("model()", OptionalInt.empty());
+        return runner.model();
     }
 
     /**
-     * The model that one client, counted from 0, uses now.
+     * The model with which one client, counted from 0, is tested now. If the algorithm has its own {@code predict}, it is
+     * the network whose outputs that returns for all test examples.
+     *
+     * @throws IllegalArgumentException if there is no such client or network, or the run learns a task without data
+     */
+    public synchronized TrainedModel model(int client) {
+        return runner.model(client);
+    }
+
+    /**
+     * A client's personal model, which {@code personalAccuracy} tests, for an algorithm that keeps one beside the shared
+     * model, such as {@code FineTunedFedAvg}. For any other, it is the client's row of {@link #models()}.
      *
      * @throws IllegalArgumentException if there is no such client, or the run learns a task without data
      */
-    public synchronized TrainedModel model(int client) {
-        return runner.model("model(client)", OptionalInt.of(client));
+    public synchronized TrainedModel personalModel(int client) {
+        return runner.personalModel(client);
     }
 
     /** The models kept by {@code draws(burnIn, every, most)}, the oldest first, shape (draws, n, d). */
@@ -726,9 +736,9 @@ public final class Run implements AutoCloseable, Drawable {
         return views.reliability().from(origin());
     }
 
-    /** Precision, recall, F1 and AUC of the mean model on the test examples, per class and on average. */
+    /** Precision, recall, F1 and AUC of {@link #model()} on the test examples, per class and on average. */
     public synchronized ClassificationReport scores() {
-        return views.report("scores()", Snapshot::meanModel);
+        return views.report("scores()");
     }
 
     /** The {@link #scores()} of one client's model. */
@@ -736,10 +746,9 @@ public final class Run implements AutoCloseable, Drawable {
         return views.report("scores(client)", client);
     }
 
-    /** The confusion matrix of the mean model on the test examples. */
+    /** The confusion matrix of {@link #model()} on the test examples. */
     public synchronized Chart confusionChart() {
-        return views.confusionChart("the mean model", views.report("confusionChart()", Snapshot::meanModel))
-                .from(origin());
+        return views.confusionChart().from(origin());
     }
 
     /** The confusion matrix of one client's model. */

@@ -77,7 +77,7 @@ final class TrainingAlone {
         require(run.lineage().changes().isEmpty(), NEEDS + "one experiment for all rounds, got a fork" + REMEDY);
         require(clients > 1, NEEDS + "several clients, got 1; use a graph with a client for each site");
         require(together.timing().clocks() == null, NEEDS + "synchronous rounds, got asynchronous()" + REMEDY);
-        Setup alone = together.unsaved()
+        return together.unsaved()
                 .with("topology", Topology.star(clients)) // its links are never used, and suit the most algorithms
                 .with("graphs", new NoLinks())
                 .with("algorithm", withoutServer(together.algorithm()))
@@ -92,9 +92,6 @@ final class TrainingAlone {
                 .with("metric", List.of())
                 .with("draws", null)
                 .with("evaluateEvery", run.rounds());
-        if (SiteScores.read(run, now -> now.task().statistics().sent() > 0))
-            alone = alone.with("localStatistics", true);
-        return alone;
     }
 
     /** The run itself was not refused, so a refusal here is due to the missing links, and names a graph that the user never chose. */

@@ -7,7 +7,6 @@ import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Blocks;
 import ai.djl.nn.SequentialBlock;
 import ai.djl.nn.core.Linear;
-import ai.djl.nn.norm.BatchNorm;
 import grapevine.channel.AvailabilityTrace;
 import grapevine.channel.LinkMatrix;
 import grapevine.data.Digits;
@@ -193,18 +192,5 @@ class StatedAssumptionsTest {
             assertSaid(1, "new Standardised(source)", () -> told.run(1).run(1).close());
         for (Experiment quiet : List.of(raw, adam.data(new Standardised(photos)), adam.data(new Digits(20, 20, 0))))
             assertSaid(0, "Standardised", () -> quiet.run(1).close());
-    }
-
-    @Test
-    @Tag("slow")
-    void faultyLinksAreSaidToSpareTheStatisticsOfBatchNormalisation() {
-        Experiment shared = Experiment.complete(2).data(new Digits(20, 20, 0)).model(() -> new SequentialBlock()
-                .add(Blocks.batchFlattenBlock())
-                .add(BatchNorm.builder().build())
-                .add(Linear.builder().setUnits(10).build()));
-        Experiment faulty = shared.channel(c -> c.drop(0.5));
-        assertSaid(1, "statistics of batch normalisation", () -> faulty.run(1).close());
-        for (Experiment quiet : List.of(shared, faulty.localStatistics()))
-            assertSaid(0, "statistics", () -> quiet.run(1).close());
     }
 }

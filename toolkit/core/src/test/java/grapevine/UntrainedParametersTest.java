@@ -14,7 +14,6 @@ import ai.djl.nn.core.Linear;
 import ai.djl.nn.norm.BatchNorm;
 import ai.djl.nn.norm.Dropout;
 import ai.djl.nn.transformer.IdEmbedding;
-import grapevine.algorithms.GradientTracking;
 import grapevine.attacks.SignFlip;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
@@ -98,9 +97,9 @@ class UntrainedParametersTest {
 
     @ParameterizedTest
     @MethodSource("engines")
-    void sharedStatisticsAreThoseOfAllTrainingExamples(String engine) {
+    void theMeanModelHasTheStatisticsOfAllTrainingExamples(String engine) {
         try (Run run = normalised(3).engine(engine).run(2)) {
-            var weights = run.model(2).weights();
+            var weights = run.model().weights();
             assertArrayEquals(new float[] {10, 0}, weights.get("0.running_mean"), 1e-3f);
             assertEquals(200 / 3.0 + 1, weights.get("0.running_var")[0], 3); // of 0, 10, 20, and of -1, 1
         }
@@ -136,18 +135,6 @@ class UntrainedParametersTest {
     }
 
     @Test
-    void sharedStatisticsTravelOnceARoundAndLocalOnesNever() {
-        Experiment tracking = normalised(3).algorithm(new GradientTracking());
-        for (Experiment experiment : List.of(normalised(3), tracking))
-            try (Run shared = experiment.run(2);
-                    Run local = experiment.localStatistics().run(2)) {
-                long more =
-                        shared.history().last().bytes() - local.history().last().bytes();
-                assertEquals(2 * 6 * 4 * 4, more); // rounds, links, two means and two variances, bytes
-            }
-    }
-
-    @Test
     @Tag("slow")
     void measuringAndResumingChangeNothingDespiteDropout() {
         Experiment experiment = Experiment.ring(3)
@@ -176,17 +163,6 @@ class UntrainedParametersTest {
             assertEquals(2, run.rounds());
             assertTrue(Double.isFinite(last(run, "loss")));
         }
-    }
-
-    @Test
-    void localStatisticsWithoutBatchNormalisationAreRefused() {
-        assertEquals(
-                "localStatistics() needs a model that estimates statistics for batch normalisation, got one without;"
-                        + " leave it out",
-                assertThrows(
-                                IllegalArgumentException.class,
-                                () -> Experiment.ring(3).localStatistics().run(0))
-                        .getMessage());
     }
 
     @ParameterizedTest

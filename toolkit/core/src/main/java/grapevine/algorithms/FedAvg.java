@@ -6,6 +6,7 @@ import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.Round;
+import grapevine.core.internal.StatelessServer;
 import grapevine.core.internal.messages.EqualJobs;
 
 /**
@@ -34,7 +35,8 @@ import grapevine.core.internal.messages.EqualJobs;
  * @param learningRate eta in (1), > 0
  * @param outer the server's optimizer in (2), such as {@link OuterSgd} or {@link OuterAdam}
  */
-public record FedAvg(double learningRate, OuterOptimizer outer) implements Served<FedAvg.State>, EqualJobs {
+public record FedAvg(double learningRate, OuterOptimizer outer)
+        implements Served<FedAvg.State>, EqualJobs, StatelessServer {
 
     /**
      * What the clients and the server keep.
@@ -62,6 +64,12 @@ public record FedAvg(double learningRate, OuterOptimizer outer) implements Serve
     /** A copy with this optimizer at the server. */
     public FedAvg outer(OuterOptimizer optimizer) {
         return new FedAvg(learningRate, optimizer);
+    }
+
+    /** Whether the outer step has no momentum, and so never reads its memory. */
+    @Override
+    public boolean serverIsStateless() {
+        return outer instanceof OuterSgd sgd && sgd.momentum() == 0;
     }
 
     @Override

@@ -48,8 +48,8 @@ import java.util.stream.IntStream;
  * <p>Cao, Shi, Yu, Wang, Tao, <a href="https://arxiv.org/abs/2211.13579">Knowledge-Aware Federated Active Learning with
  * Non-IID Data</a>, ICCV 2023; (2) as in the authors' code. Differs: all cycles start from the same initial model; all
  * clients get equally many labels and steps; each example has its own partner in (2). The last round of a cycle has no more
- * participants than the others, so a client scores with its latest y_i when it next takes part, and the x that it gets for
- * this is not counted as a message. The weights in (3) need the default {@code ServerWeights}, by data size.
+ * participants than the others, so a client scores when it next takes part, with its latest y_i and the x that it then
+ * gets, which may already be one of the new cycle. The weights in (3) need the default {@code ServerWeights}, by data size.
  *
  * @param learningRate eta in (3), > 0
  * @param budget how many labels clients get, and when
@@ -76,10 +76,8 @@ public record FederatedActiveLearning(double learningRate, LabelBudget budget, C
      * @param local Y, each client's model after its last local training, shape (n, d)
      * @param labelled positions of the labelled examples among each client's own, followed by -1, shape (n, labels)
      * @param start the model with which each cycle begins, shape (1, d)
-     * @param previous x at the end of the cycle before, shape (1, d)
      */
-    public record State(NDArray models, NDArray local, NDArray labelled, NDArray start, NDArray previous)
-            implements Algorithm.State {}
+    public record State(NDArray models, NDArray local, NDArray labelled, NDArray start) implements Algorithm.State {}
 
     public FederatedActiveLearning {
         Hyperparameters.positive("FederatedActiveLearning", "learningRate", learningRate);
@@ -122,29 +120,28 @@ public record FederatedActiveLearning(double learningRate, LabelBudget budget, C
     @Override
     public State init(NDArray X0) {
         NDArray none = X0.getManager().ones(new Shape(X0.size(0), budget.total()), X0.getDataType());
-        NDArray x = Served.answer(X0).duplicate();
-        return new State(X0, X0, none.neg(), x, x);
+        return new State(X0, X0, none.neg(), Served.answer(X0).duplicate());
     }
 
     @Override
     public State step(State state, Round round) {
         Local local = round.local();
         boolean begins = budget.begins(local.t()), restarts = begins && local.t() > 0;
-        NDArray previous = restarts ? Served.answer(state.models()).duplicate() : state.previous();
         NDArray X = restarts ? state.models().zerosLike().add(state.start()) : state.models();
         ExampleScores examples = new ExampleScores(local);
         SplittableRandom[] random = examples.generators();
         LabelledExamples labels = new LabelledExamples(local, examples, Rows.of(state.labelled()));
         labels.extend(budget.first(), examples::equal, random);
-        labels.extend(budget.labels(local.t()), () -> scores(examples, labels, state.local(), previous), random); // (4)
+        labels.extend(
+                budget.labels(local.t()), () -> scores(examples, labels, state.local(), state.models()), random); // (4)
         NDArray Y = trained(X, round, labels, random, examples.classified() ? update : Update.PLAIN);
-        return new State(averaged(X, Y, round, labels), Y, Rows.array(labels.padded(), X), state.start(), previous);
+        return new State(averaged(X, Y, round, labels), Y, Rows.array(labels.padded(), X), state.start());
     }
 
-    private double[][] scores(ExampleScores examples, LabelledExamples labels, NDArray Y, NDArray x) {
+    private double[][] scores(ExampleScores examples, LabelledExamples labels, NDArray Y, NDArray X) {
         return switch (examples.classified() ? choice : Choice.RANDOM) {
-            case DISAGREEMENT -> examples.divergences(Y, x.broadcast(Y.getShape()), labels.counts());
-            case ENTROPY -> examples.entropies(x.broadcast(Y.getShape()));
+            case DISAGREEMENT -> examples.divergences(Y, X, labels.counts());
+            case ENTROPY -> examples.entropies(X);
             case RANDOM -> examples.equal();
         };
     }

@@ -13,7 +13,8 @@ import java.util.stream.LongStream;
  * @param samples {@code samples[r]} lists what that client drew: positions in its own training samples, from 0
  * @param seeds {@code seeds[r]} seeds everything else that is random in its step, such as dropout
  * @param augmentations what is done to each of these examples, in this order
- * @param classWeights by what the loss of an example of each class is multiplied; empty: by 1
+ * @param classWeights by what the loss of an example of each class is multiplied; empty: by 1. If clients have different
+ *     weights, it lists those of all the experiment's clients in turn; {@link #classWeights(int, int)} picks a row's
  */
 public record Batch(
         int[] clients, int[][] samples, long[] seeds, List<Augmentation> augmentations, List<Double> classWeights) {
@@ -29,6 +30,12 @@ public record Batch(
                 IntStream.range(0, samples.length).toArray(),
                 samples,
                 LongStream.range(0, samples.length).map(i -> seed + i).toArray());
+    }
+
+    /** The class weights of one row's client, for a task with this many classes; empty if it has none. */
+    public List<Double> classWeights(int row, int classes) {
+        if (classWeights.size() <= classes) return classWeights;
+        return classWeights.subList(clients[row] * classes, (clients[row] + 1) * classes);
     }
 
     /** The numbers of samples and clients. */

@@ -6,10 +6,10 @@ import java.util.List;
 public non-sealed interface ClassWeighting extends TrainingOption {
 
     /**
-     * A finite weight >= 0 for each class; called before the first round.
+     * A finite weight >= 0 for each class; called for each client before the first round.
      *
      * @param names of the classes
-     * @param counts the training examples of each class, over all clients
+     * @param counts the client's own training examples of each class
      */
     double[] of(List<String> names, long[] counts);
 }

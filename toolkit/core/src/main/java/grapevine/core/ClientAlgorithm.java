@@ -40,7 +40,8 @@ public interface ClientAlgorithm extends Algorithm<ClientModels> {
      * memory and networks here, but no messages, and nothing that it changes is kept.
      *
      * <p>It is called for each batch of test examples, also before the first round. All scores of clients follow it,
-     * including {@code trainingLoss}. The mean model remains the mean of the clients' {@code model()}.
+     * including {@code trainingLoss}, and so do a run's {@code scores} and {@code model}. Only {@code
+     * meanModelAccuracy} and the like remain those of the mean of the clients' {@code model()}.
      *
      * @param inputs some test examples, shape (b, ...)
      * @return an array shaped like the model's outputs, such as (b, classes)

@@ -3,19 +3,14 @@ package grapevine.core;
 import ai.djl.ndarray.NDArray;
 
 /**
- * The statistics of a model's batch normalisation. They are not trained and are no part of X: a task estimates them from
- * training examples whenever a model is tested.
+ * The statistics of a model's batch normalisation. They are not trained, are no part of X and are never sent: whenever a
+ * client's model is tested, the task estimates them from that client's training examples.
  */
 public interface Statistics {
     /** Those of a model without batch normalisation. */
     Statistics NONE = new Statistics() {};
 
-    /** How many numbers a client adds to its first message of a round to share them; 0 if it keeps them to itself. */
-    default int sent() {
-        return 0;
-    }
-
-    /** Whether each client has its own, so that equal rows of X may predict differently. */
+    /** Whether the model has any. Each client has its own, so equal rows of X may predict differently. */
     default boolean local() {
         return false;
     }

@@ -54,7 +54,7 @@ public interface Task extends AutoCloseable {
         return Optional.empty();
     }
 
-    /** The names of the classes, if the task applies {@link Batch#classWeights} to its loss. By default empty. */
+    /** The names of the classes, if the task applies {@link Batch#classWeights(int, int)} to its loss. By default empty. */
     default Optional<List<String>> weightedClasses() {
         return Optional.empty();
     }

@@ -28,14 +28,14 @@ import java.util.random.RandomGenerator;
  * ideal in which all clients know who is there.
  *
  * <p>Per round without failures: about 2 s aggregators messages with a model and a view of 8 n bytes, and a ping and an
- * answer of 8 bytes for each. {@code drop(q)} and {@code timing} apply to all of them.
+ * answer of 8 bytes for each. {@code drop(q)} and {@code timing} apply to all of them. What an algorithm keeps at the
+ * server, such as its momentum, travels with each model.
  *
  * <p>de Vos, Dhasade, Kermarrec, Lavoie, Pouwelse, <a href="https://arxiv.org/abs/2302.13837">MoDeST: Bridging the Gap
  * between Federated and Decentralized Learning with Decentralized Sampling</a>, 2023. Differs: all trainers go on from the
- * mean of the aggregator that finished first, also if another one reached them sooner. Clients never announce that they
+ * mean of the aggregator that finished first, and ignore the means of other models. Clients never announce that they
  * leave, and dropped models are not sent again. Models are weighted by the size of the data, unless {@code mixing(new
- * ServerWeights(false))} is chosen. Gradients of models that come too late are not counted, nor are the bytes of what an
- * algorithm keeps at the server, such as its momentum.
+ * ServerWeights(false))} is chosen. Gradients of models that come too late are not counted.
  *
  * @param aggregators how many clients average in each round, >= 1; one of them has to survive it
  * @param successFraction the share of the s trainers that an aggregator waits for, in (0, 1]

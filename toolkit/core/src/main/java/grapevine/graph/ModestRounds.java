@@ -10,7 +10,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -25,6 +28,7 @@ final class ModestRounds implements Supplier<Outcome> {
     private final int clients, trainers;
     private final MembershipViews views;
     private Map<Integer, Double> aggregated = Map.of(); // when each aggregator of the last round finished
+    private Set<Integer> agreeing = Set.of(); // those of them that averaged the same models as the first
     private int t;
 
     /** A trained model that reached an aggregator. */
@@ -85,8 +89,10 @@ final class ModestRounds implements Supplier<Outcome> {
                     .limit(trainers)
                     .filter(i -> network.there(i, 0))
                     .forEach(i -> starts.put(i, 0.0));
-        aggregated.forEach((aggregator, time) -> send(aggregator, sample(aggregator, order, t, trainers, time), t)
-                .forEach((trainer, arrival) -> starts.merge(trainer, arrival, Math::min))); // (5)
+        aggregated.forEach((aggregator, time) -> {
+            Map<Integer, Double> arrivals = send(aggregator, sample(aggregator, order, t, trainers, time), t); // (5)
+            if (agreeing.contains(aggregator)) arrivals.forEach((trainer, at) -> starts.merge(trainer, at, Math::min));
+        });
         return starts;
     }
 
@@ -119,14 +125,18 @@ final class ModestRounds implements Supplier<Outcome> {
         if (finished.isEmpty()) return stopped();
         int first = Collections.min(finished.keySet(), Comparator.comparingDouble(finished::get));
         double end = finished.get(first);
-        finished.replaceAll((aggregator, time) -> time - end);
-        List<Integer> averaged = inboxes.get(first).stream()
+        IntFunction<List<Integer>> averaged = aggregator -> inboxes.get(aggregator).stream()
                 .limit(needed)
-                .filter(arrival -> arrival.time() <= end)
+                .filter(arrival -> arrival.time() <= finished.get(aggregator))
                 .map(Arrival::trainer)
                 .sorted()
                 .toList();
-        return new Outcome(averaged, end, t == 0 ? 1 : 2, views.size(first, t));
+        List<Integer> models = averaged.apply(first);
+        agreeing = finished.keySet().stream()
+                .filter(aggregator -> averaged.apply(aggregator).equals(models))
+                .collect(Collectors.toSet());
+        finished.replaceAll((aggregator, time) -> time - end);
+        return new Outcome(models, end, t == 0 ? 1 : 2, views.size(first, t));
     }
 
     /** All clients in the hash order of a round. */

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  * Clients start with their easy examples, and add harder ones round by round.
  *
  * <pre>
- *   loss_i(k) = the loss of client i's example k, for a teacher that learned from the data of all      (1)
+ *   loss_i(k) = the loss of client i's example k, for a teacher that learned from its own data         (1)
  *   g(t)      = min(1, start + (1 - start) t / rounds)                                                 (2)
  *   in round t client i draws its mini-batches from its g(t) N_i examples with the least loss          (3)
  * </pre>
@@ -25,8 +25,7 @@ import java.util.stream.IntStream;
  * <p>It helps if some labels are wrong, since these examples appear hard. With clean labels, clients only miss useful
  * examples.
  *
- * <p>Before the first round, the teacher is trained for {@code teaching} steps, with one gradient per client in each
- * step.
+ * <p>Before the first round, each client trains its teacher for {@code teaching} steps.
  *
  * <p>Vahidian and others, <a href="https://arxiv.org/abs/2212.12712">When Do Curricula Work in Federated Learning?</a>,
  * ICCV 2023. The paper also lets easy clients take part first: {@link grapevine.graph.EasyClientsFirst}. Differs: the
@@ -125,7 +124,7 @@ public record Curriculum(Order order, double start, int rounds, int teaching, Sc
         return losses;
     }
 
-    /** A model trained on the mean gradient of all clients, one copy per client. */
+    /** A model for each client, trained on its own examples. */
     private NDArray teacher(Task task, NDManager manager, RandomStreams streams) {
         NDArray X = task.start(manager, streams.of("teacher"));
         for (int t = 0; t < teaching; t++) {
@@ -136,8 +135,7 @@ public record Curriculum(Order order, double start, int rounds, int teaching, Sc
                         .toArray();
             try (NDManager step = manager.newSubManager()) {
                 X.attach(step);
-                NDArray mean = task.gradients(X, new Batch(drawn, t)).mean(new int[] {0}, true);
-                X = X.sub(mean.mul(LEARNING_RATE));
+                X = X.sub(task.gradients(X, new Batch(drawn, t)).mul(LEARNING_RATE));
                 X.attach(manager);
             }
         }

@@ -418,6 +418,7 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
             draws.lend(scope);
             try {
                 Snapshot snapshot = snapshot();
+                new Snapshots<>(execution).poolStatistics(snapshot.survivors());
                 metrics.forEach(metric -> metric.check(snapshot));
                 alone(() -> metrics.forEach(metric -> {
                     long start = System.nanoTime();

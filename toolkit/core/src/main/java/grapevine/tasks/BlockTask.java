@@ -46,6 +46,7 @@ import java.util.function.IntFunction;
 import java.util.function.ObjDoubleConsumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /**
  * The part of a task that computes with its DJL block: gradients, losses and outputs. All clients start at the same random
@@ -65,6 +66,7 @@ abstract sealed class BlockTask extends DataTask implements PassTask, CommonStar
     private FurtherNetworks further; // an attack's goal shares those of its task
     private Layout layout;
     private StatisticsEstimator statistics;
+    private Supplier<IntStream> pooled = () -> IntStream.range(0, clients());
     private volatile boolean replacedLoss;
 
     /** @param input the shape of a batch of 1 */
@@ -133,7 +135,7 @@ abstract sealed class BlockTask extends DataTask implements PassTask, CommonStar
 
     @Override
     public final NDArray testOutputs(int client, ModelPart part, NDArray model, NDArray inputs) {
-        NDArray whole = estimator().complete(client < 0 ? model : estimator().append(model, client));
+        NDArray whole = client < 0 ? pooled(model) : estimator().append(model, client);
         return part.isWhole()
                 ? network.answer(whole, inputs)
                 : architecture.apply(part, network.parameters(whole, inputs.getManager()), inputs, false);
@@ -159,7 +161,7 @@ abstract sealed class BlockTask extends DataTask implements PassTask, CommonStar
             NetworkPass pass = network.seeded(
                     seed[0]++,
                     () -> new NetworkPass(
-                            loss(batch),
+                            loss(batch, 0),
                             part,
                             architecture.byParameter(parameters),
                             request,
@@ -212,8 +214,8 @@ abstract sealed class BlockTask extends DataTask implements PassTask, CommonStar
     }
 
     @Override
-    public final void keepStatisticsLocal() {
-        estimator().keepLocal();
+    public final void poolStatistics(Supplier<IntStream> clients) {
+        pooled = clients;
     }
 
     @Override
@@ -229,11 +231,21 @@ abstract sealed class BlockTask extends DataTask implements PassTask, CommonStar
         }
     }
 
-    /** The models with the statistics of all clients' examples, unless they have their own. */
+    /** The models with the statistics of the pooled clients' examples, unless they have their own. */
     final NDArray withStatistics(NDArray X) {
         if (further.marked(X)) return X;
         MixedArchitectures.refuse(this, "this metric or view", "scores(client) and model(client) look at one client");
-        return estimator().complete(X);
+        return pooled(X);
+    }
+
+    final IntStream pooledClients() {
+        return pooled.get();
+    }
+
+    private NDArray pooled(NDArray X) {
+        return estimator().complete(X, r -> pooled.get()
+                .flatMap(i -> Arrays.stream(shares.get(i)))
+                .toArray());
     }
 
     /** The models with the statistics of their batches, as in training. */
@@ -291,7 +303,7 @@ abstract sealed class BlockTask extends DataTask implements PassTask, CommonStar
                     .inParts(
                             testBatch(),
                             (part, share) -> sum[0] +=
-                                    share * loss(batch).of(tested(part.rows(), part.examples()), part.targets()));
+                                    share * loss(batch, 0).of(tested(part.rows(), part.examples()), part.targets()));
         }
         return sum[0];
     }
@@ -305,7 +317,8 @@ abstract sealed class BlockTask extends DataTask implements PassTask, CommonStar
                         .inParts(
                                 atOnce(),
                                 (part, share) -> losses[r] += (float) share
-                                        * loss(batch).of(network.answer(part.rows(), part.examples()), part.targets()));
+                                        * loss(batch, r)
+                                                .of(network.answer(part.rows(), part.examples()), part.targets()));
             }
         });
         return losses;
@@ -362,7 +375,7 @@ abstract sealed class BlockTask extends DataTask implements PassTask, CommonStar
             return further.byClient(X, batch, X.size(1), (own, x, one) -> own.passGradients(x, one, request));
         try (Learning learning = network.learn(atOnce())) {
             return learning.rowsOf(X, (from, to) -> lesson(learning.scope(), X, batch, from, to), (r, leaves, part) -> {
-                var pass = new NetworkPass(loss(batch), part, leaves, request, batch.clients()[r], true);
+                var pass = new NetworkPass(loss(batch, r), part, leaves, request, batch.clients()[r], true);
                 NDArray objective = pass.objective();
                 if (!pass.hasReadTaskLoss()) replacedLoss = true;
                 return objective;
@@ -385,7 +398,7 @@ abstract sealed class BlockTask extends DataTask implements PassTask, CommonStar
                     network.seed(batch.seeds()[r]);
                     lesson(scope, X, batch, r, r + 1).inParts(mean ? atOnce() : testBatch(), (part, share) -> {
                         NetworkPass pass = new NetworkPass(
-                                loss(batch),
+                                loss(batch, r),
                                 part,
                                 network.cut(part.rows(), part.scope()),
                                 request,
@@ -435,9 +448,10 @@ abstract sealed class BlockTask extends DataTask implements PassTask, CommonStar
 
     @Override
     public NDArray gradients(NDArray X, Batch batch, ParameterSubsets trained) {
-        if (network.direct(X).isPresent() || network.program() != null) return super.gradients(X, batch, trained);
+        if (network.direct(X).isPresent() || network.program() != null || lossesDiffer(batch))
+            return super.gradients(X, batch, trained);
         trained.check(X);
-        try (Learning learning = loss(batch).learn(atOnce())) {
+        try (Learning learning = loss(batch, 0).learn(atOnce())) {
             return learning.rows(X, (from, to) -> lesson(learning.scope(), X, batch, from, to), trained);
         }
     }
@@ -454,8 +468,9 @@ abstract sealed class BlockTask extends DataTask implements PassTask, CommonStar
 
     @Override
     public Optional<NDArray> clippedSums(NDArray X, Batch batch, double clip) {
-        return direct(X).filter(DirectNetwork::clips).map(direct -> direct.weighted(batch.classWeights())
-                .clippedSums(X, r -> examples(batch, r), clip));
+        return direct(X)
+                .filter(DirectNetwork::clips)
+                .map(direct -> direct.clippedSums(X, r -> examples(batch, r), clip));
     }
 
     /** Empty unless the model is a {@link DirectNetwork}. */
@@ -467,18 +482,21 @@ abstract sealed class BlockTask extends DataTask implements PassTask, CommonStar
 
     private Optional<DirectNetwork> direct(NDArray X, List<Batch> batches) {
         for (Batch batch : batches) for (int[] drawn : batch.samples()) if (drawn.length == 0) return Optional.empty();
-        return direct(X)
-                .map(direct -> batches.isEmpty()
-                        ? direct
-                        : direct.weighted(batches.get(0).classWeights()));
+        return direct(X);
     }
 
     Optional<DirectNetwork> direct(NDArray X) {
         return further.differ() ? Optional.empty() : network.direct(X);
     }
 
-    private WeightedLoss loss(Batch batch) {
-        return new WeightedLoss(network, batch.classWeights());
+    private WeightedLoss loss(Batch batch, int row) {
+        return new WeightedLoss(network, classWeights(batch, row));
+    }
+
+    /** Whether the clients of a batch need different losses. */
+    private boolean lossesDiffer(Batch batch) {
+        return batch.clients().length > 1
+                && batch.classWeights().size() > classWeights(batch, 0).size();
     }
 
     /** The number of examples of each client; 0 if they differ. */
@@ -492,8 +510,10 @@ abstract sealed class BlockTask extends DataTask implements PassTask, CommonStar
             return further.byClient(X, batch, X.size(1), (own, x, one) -> own.learn(x, one, learningRate));
         Optional<NDArray> direct = directly(X, List.of(batch), learningRate);
         if (direct.isPresent()) return direct.get();
+        if (lossesDiffer(batch))
+            return further.byClient(X, batch, X.size(1), (own, x, one) -> learn(x, one, learningRate));
         int together = size(batch) > 0 ? network.together(batch.clients().length) : 1;
-        try (Learning learning = loss(batch).learn(atOnce())) {
+        try (Learning learning = loss(batch, 0).learn(atOnce())) {
             return learning.rows(X, together, (from, to) -> lesson(learning.scope(), X, batch, from, to), learningRate);
         }
     }

@@ -162,7 +162,13 @@ abstract sealed class DataTask implements ModelTask, ClippedGradients permits Bl
     /** The examples of one row of a batch. */
     final Examples examples(Batch batch, int row) {
         Drawn drawn = drawn(batch, row, row + 1);
-        return new Examples(drawn.samples(), drawn.positions(), batch.seeds()[row]);
+        return new Examples(drawn.samples(), drawn.positions(), batch.seeds()[row], classWeights(batch, row));
+    }
+
+    final List<Double> classWeights(Batch batch, int row) {
+        return batch.classWeights().isEmpty()
+                ? List.of()
+                : batch.classWeights(row, data.classes().size());
     }
 
     /** The lesson for rows {@code from} (inclusive) to {@code to} (exclusive). */

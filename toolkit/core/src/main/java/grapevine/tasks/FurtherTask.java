@@ -24,7 +24,7 @@ final class FurtherTask extends ScoredTask {
         this.original = original;
         shift = original.shift;
         declaredSamples = original.declaredSamples;
-        keepStatisticsLocal();
+        poolStatistics(original::pooledClients);
     }
 
     @Override

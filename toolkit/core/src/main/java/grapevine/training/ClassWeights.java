@@ -18,8 +18,8 @@ import java.util.Set;
  *   w(c) = N / (C N_c)                balanced, for N_c of N examples in class c  (2)
  * </pre>
  *
- * <p>(2) is scikit-learn's {@code class_weight="balanced"}. It counts the training examples of all clients together, and
- * the C classes that occur among them. PyTorch's {@code CrossEntropyLoss(weight)} divides by the sum of the batch's
+ * <p>(2) is scikit-learn's {@code class_weight="balanced"}. Each client counts its own N training examples, and
+ * the C classes that occur among them. For the same weights at all clients, give numbers. PyTorch's {@code CrossEntropyLoss(weight)} divides by the sum of the batch's
  * weights instead of b, which would cancel the weights at a client that has only one class.
  *
  * <pre>{@code
@@ -53,7 +53,7 @@ public record ClassWeights(List<String> classes, List<Double> weights) implement
         weights = List.copyOf(weights);
     }
 
-    /** Balanced weights, with which all classes count equally. */
+    /** Balanced weights, with which all of a client's classes count equally. */
     public ClassWeights() {
         this(List.of(), List.of());
     }

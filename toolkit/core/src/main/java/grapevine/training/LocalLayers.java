@@ -25,22 +25,21 @@ import java.util.Set;
  *
  * <pre>{@code
  *   recipe.trainWith(new LocalLayers(1));              // the last layer
- *   recipe.trainWith(new LocalLayers("1", "3.bias"));  // by the names in run.model().weights()
+ *   recipe.trainWith(new LocalLayers("1", "3.bias"));  // by the names in run.model(0).weights()
  * }</pre>
  *
  * <p>Arivazhagan, Aggarwal, Singh, Choudhary, <a href="https://arxiv.org/abs/1912.00818">Federated Learning with
  * Personalization Layers</a>, 2019.
  *
- * <p>A client that sits out a round keeps its local layers. The statistics of batch normalisation stay shared unless
- * you call {@code localStatistics()}. With a server, a round holds the models of all clients in memory. Measurements
- * treat local layers as follows:
+ * <p>A client that sits out a round keeps its local layers. With a server, a round holds the models of all clients in
+ * memory. Measurements treat local layers as follows:
  *
  * <ul>
  *   <li>{@code run.model(client)}, {@code OwnTestScores}, {@code SiteScores} and {@code SiteGains} use each client's
  *       own model.
  *   <li>{@code accuracy} tests each client's model on the test examples of all sites.
- *   <li>{@code run.model()}, {@code run.scores()} and {@code meanModelAccuracy} average the local layers too, which
- *       gives a model that no client uses.
+ *   <li>{@code run.model()} and {@code run.scores()} are refused. {@code meanModelAccuracy} averages the local layers
+ *       too, which gives a model that no client uses.
  *   <li>{@code consensusDistance}, {@code V}, {@code E_t}, {@code gossipUntil} and {@code trigger} measure only the
  *       shared layers.
  *   <li>A fork with other local layers keeps the models, and starts the rest of the algorithm's state anew.
@@ -83,7 +82,7 @@ public record LocalLayers(int last, List<String> names) implements LocalParamete
                 throw new IllegalArgumentException(
                         "LocalLayers(names) needs trained layers or parameters of the model, "
                                 + NamePatterns.listed(parameters) + ", got " + Quoted.of(name)
-                                + "; run.model().weights().keySet() lists the names");
+                                + "; run.model(0).weights().keySet() lists the names");
             named.addAll(found);
         }
         List<String> ofLast = layers.stream()

@@ -117,6 +117,17 @@ class ModestProtocolTest {
     }
 
     @Test
+    void aTrainerWaitsForTheMeanThatItGoesOnFrom() {
+        // The aggregators 1 and 2 each take only their own model, at time 1. Trainer 2 ignores its own mean, and has
+        // that
+        // of 1 at 0.75. So its model, which is the first to reach an aggregator, is ready at 1.75 and pinged for until
+        // 2.25.
+        Supplier<Outcome> rounds = start(ONE.aggregators(2).successFraction(0.3), 3, (i, t) -> false);
+        assertEquals(new Outcome(List.of(1), 1.5, 1, 6), rounds.get());
+        assertEquals(2.25, rounds.get().duration());
+    }
+
+    @Test
     void viewsSpreadWithTheModels() {
         // with two trainers, a client exchanges messages only with those next to it, and still knows of all
         for (Outcome round : next(start(ONE, 2, (i, t) -> false), 30)) assertEquals(6, round.viewSize());

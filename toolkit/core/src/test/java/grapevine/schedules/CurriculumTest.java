@@ -47,7 +47,7 @@ class CurriculumTest {
     @Test
     void examplesWithWrongLabelsAreHard() {
         for (int wrong : wrongAtTheEnd(Order.EASY_FIRST)) assertTrue(wrong >= 20, wrong + " of 40");
-        for (int wrong : wrongAtTheEnd(Order.HARD_FIRST)) assertEquals(0, wrong);
+        for (int wrong : wrongAtTheEnd(Order.HARD_FIRST)) assertTrue(wrong <= 2, wrong + " of 40");
         for (int wrong : wrongAtTheEnd(Order.RANDOM)) assertTrue(wrong < 15, wrong + " of 40");
     }
 

@@ -76,10 +76,11 @@ class ClassWeightsTest {
 
     /** The classes have 3 and 1 of the 4 examples, so their weights are 4 / (2 * 3) and 4 / (2 * 1). */
     @Test
-    void balancedWeightsCountTheExamplesOfAllClients() {
-        double[][] balanced = models(PAIR.trainWith(new ClassWeights()));
-        assertArrayEquals(models(PAIR.trainWith(new ClassWeights(4 / 6.0, 2))), balanced);
-        assertFalse(Arrays.deepEquals(models(PAIR), balanced));
+    void balancedWeightsCountTheExamplesOfEachClass() {
+        Experiment pooled = PAIR.centralized();
+        double[][] balanced = models(pooled.trainWith(new ClassWeights()));
+        assertArrayEquals(models(pooled.trainWith(new ClassWeights(4 / 6.0, 2))), balanced);
+        assertFalse(Arrays.deepEquals(models(pooled), balanced));
         assertArrayEquals(
                 new double[] {0.75, 1, 1.5}, new ClassWeights().of(List.of("a", "b", "c"), new long[] {4, 0, 2}));
         assertArrayEquals(models(PAIR), models(PAIR.trainWith(new ClassWeights(1, 1))));

@@ -153,7 +153,7 @@ public final class PeerPlan {
      * <p>The plan sorts the categories, since the order in which they first appear would give away the sample's first
      * rows. So the sites start exactly as a simulation does only if the sample shows its categories in sorted order, or
      * with {@code startFrom}. A plan with a block of your own keeps the order, and says so. Every row at a site needs a
-     * label, and batch normalisation needs {@code localStatistics()} there.
+     * label.
      *
      * <p>The trial has three rounds. If an algorithm first does something that peers cannot do after these, the run
      * stops then, and code that only later reads other clients' rows is not found.
@@ -172,10 +172,6 @@ public final class PeerPlan {
             Simulation<?> loop = start.simulation();
             Optional<TrainedModel> model = setup.startModel(loop.task(), loop.model(0));
             boolean ownData = model.isPresent() && portable.sizes().isEmpty();
-            require(
-                    !ownData || plan.task().statistics().sent() == 0,
-                    "a plan needs a model whose batch normalisation uses each site's own statistics, got one that pools"
-                            + " them; call localStatistics()");
             List<Site> sized = sized(portable.sizes(), ownData);
             requireLinks(plan);
             Terms terms = Records.with(Terms.rehearsed(setup, plan, rounds, timeout), "allRequired", allRequired);

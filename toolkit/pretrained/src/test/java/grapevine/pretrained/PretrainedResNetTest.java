@@ -60,9 +60,8 @@ class PretrainedResNetTest {
                 assertArrayEquals(start.read(name).values(), weights.get(name), name);
             assertArrayEquals(last.read("mean").values(), weights.get("layer4.0.bn2.running_mean"), 1e-4f);
             assertArrayEquals(last.read("variance").values(), weights.get("layer4.0.bn2.running_var"), 1e-4f);
-            int statistics = 2 * 3 * (6 + 8); // means and variances of three layers in each of the last two stages
             assertEquals(
-                    2L * 2 * (run.models()[0].length + statistics) * Float.BYTES,
+                    2L * 2 * run.models()[0].length * Float.BYTES,
                     run.history().last().bytes());
         }
     }

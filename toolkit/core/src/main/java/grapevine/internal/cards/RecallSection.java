@@ -30,7 +30,7 @@ final class RecallSection {
         if (!(loop.task() instanceof Classifier task)) return CardPart.NONE;
         try {
             return loop.read(now -> {
-                NDArray model = loop.personalModel(client);
+                NDArray model = loop.row(client);
                 return CardPart.section(
                         HEADING,
                         bars(

@@ -8,12 +8,14 @@ import grapevine.algorithms.Dadao;
 import grapevine.algorithms.Extra;
 import grapevine.algorithms.FedGela;
 import grapevine.algorithms.FedProx;
+import grapevine.algorithms.FederatedActiveLearning;
 import grapevine.algorithms.Kafal;
 import grapevine.algorithms.ParallelSgd;
 import grapevine.algorithms.PushSum;
 import grapevine.algorithms.QuasiGlobalMomentum;
 import grapevine.algorithms.RelaySum;
 import grapevine.algorithms.SybilWall;
+import grapevine.core.ClassWeighting;
 import grapevine.core.ClientAlgorithm;
 import grapevine.core.LocalOptimizer;
 import grapevine.core.LocalParameters;
@@ -23,10 +25,12 @@ import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.stored.Corrections;
 import grapevine.metrics.TrainingLoss;
+import grapevine.schedules.Curriculum;
 import grapevine.simulation.internal.clients.ClientRun;
 import grapevine.simulation.internal.cost.Durations;
 import grapevine.simulation.internal.cost.LinkSpeeds;
 import grapevine.simulation.internal.plan.RunPlan;
+import grapevine.training.ClassWeights;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -128,6 +132,34 @@ enum CorrectedRule {
             "dropsEraseState",
             "a client whose upload was dropped lost its own training",
             setup -> dropsUploads(setup)),
+    POOLED_STATISTICS(
+            7,
+            "pooledStatistics",
+            "batch normalisation used the statistics of all clients' examples",
+            CorrectedRule::mayNormaliseBatches),
+    POOLED_CLASS_COUNTS(
+            7,
+            "pooledClassCounts",
+            "class weights counted the examples of all clients",
+            setup -> setup.training().trainWith().stream()
+                    .anyMatch(option -> option instanceof ClassWeights given
+                            ? given.weights().isEmpty()
+                            : option instanceof ClassWeighting)),
+    POOLED_TEACHER(
+            7,
+            "pooledTeacher",
+            "a curriculum's teacher learned from the examples of all clients",
+            setup -> setup.training().schedule() instanceof Curriculum),
+    UNSENT_SCORING_MODEL(
+            7,
+            "unsentScoringModel",
+            "clients chose examples to label with a model that they had not received",
+            setup -> is(setup, FederatedActiveLearning.class)),
+    UNSENT_IN_PROTOCOL(
+            7,
+            "unsentInProtocol",
+            "a protocol's clients used means and server state that had not reached them",
+            setup -> setup.graphs() instanceof SamplingProtocol),
     NO_OVERLAP(
             6,
             "noOverlap",
@@ -200,6 +232,13 @@ enum CorrectedRule {
                 && speeds.limited()
                 && !speeds.separate()
                 && !(setup.graphs() instanceof SamplingProtocol);
+    }
+
+    private static boolean mayNormaliseBatches(Setup setup) {
+        return setup.learning() instanceof FromData data
+                && (data.model() instanceof FromData.Named
+                        ? data.modelName().contains("BatchNorm")
+                        : data.model() != null);
     }
 
     private static boolean namesLayersOfOwnModel(Setup setup) {

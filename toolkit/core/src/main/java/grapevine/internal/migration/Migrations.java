@@ -3,6 +3,7 @@ package grapevine.internal.migration;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
+import grapevine.algorithms.FederatedActiveLearning;
 import grapevine.checkpoint.Checkpoint;
 import grapevine.core.Records;
 import grapevine.internal.settings.Setup;
@@ -57,6 +58,7 @@ public final class Migrations {
      * @return what stands for the record, if there is no such record any more
      */
     public static Optional<Object> upgrade(Class<?> type, Map<String, Object> components) {
+        if (type == FederatedActiveLearning.State.class) components.remove("previous");
         return OldSwitches.remove(type, components);
     }
 

@@ -14,10 +14,12 @@ import grapevine.core.internal.CrashedClients;
 import grapevine.metrics.ClassificationReport;
 import grapevine.metrics.DrawsPredictive;
 import grapevine.metrics.Prediction;
+import grapevine.simulation.internal.clients.ClientRun;
 import grapevine.tasks.Autoencoder;
 import grapevine.tasks.Classification;
 import grapevine.tasks.MultiLabelClassification;
 import grapevine.tasks.Segmentation;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -39,6 +41,11 @@ public record RunViews(Runner run, Object experiment) {
         return Reliability.of("all draws of all clients", bins.counts(), bins.confidence(), bins.accuracy());
     }
 
+    public Chart confusionChart() {
+        boolean predicts = ClientRun.hasOwnPrediction(run.setup.algorithm());
+        return confusionChart(predicts ? "the clients' predictions" : "the mean model", report("confusionChart()"));
+    }
+
     public Chart confusionChart(String model, ClassificationReport report) {
         String title = "confusion matrix of " + model + " after round " + run.loop.round();
         return ConfusionChart.of(title, report.confusionMatrix(), report.classes());
@@ -50,7 +57,30 @@ public record RunViews(Runner run, Object experiment) {
         return report(call, now -> now.usedBy(client, now.models().get(client).expandDims(0)));
     }
 
-    public ClassificationReport report(String call, Function<Snapshot, NDArray> model) {
+    /** Scores the mean model, or the algorithm's {@code predict} if that gives the same for all tested clients. */
+    public ClassificationReport report(String call) {
+        run.requireSharedLayers(call);
+        if (!ClientRun.hasOwnPrediction(run.setup.algorithm())) return report(call, Snapshot::meanModel);
+        return report(call, now -> {
+            Classifier task = (Classifier) now.task();
+            List<NDArray> models = IntStream.of(testedClients(now))
+                    .mapToObj(client -> task.statistics().append(run.loop.row(client), client))
+                    .toList();
+            float[][] first = task.probabilities(models.get(0));
+            if (models.stream().skip(1).allMatch(other -> Arrays.deepEquals(first, task.probabilities(other))))
+                return models.get(0);
+            throw Runner.noCommonModel(call, "clients that predict differently");
+        });
+    }
+
+    /** The clients whose scores count. */
+    static int[] testedClients(Snapshot now) {
+        return IntStream.of(now.survivors().testedRows())
+                .map(now.survivors()::client)
+                .toArray();
+    }
+
+    private ClassificationReport report(String call, Function<Snapshot, NDArray> model) {
         if (!(run.loop.task() instanceof Classifier task))
             throw new IllegalArgumentException(call + " needs data with classes, got " + experiment);
         return run.loop.read(now -> ClassificationReport.evaluate(task, model.apply(now)));

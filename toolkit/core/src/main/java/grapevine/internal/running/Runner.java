@@ -40,6 +40,7 @@ import grapevine.metrics.PersonalAccuracy;
 import grapevine.simulation.Simulation;
 import grapevine.simulation.internal.AlgorithmUsage;
 import grapevine.simulation.internal.clients.ClientRun;
+import grapevine.simulation.internal.clients.ClientRun.TestedNetwork;
 import grapevine.tasks.internal.ModelTask;
 import grapevine.tasks.internal.WholeModel;
 import java.util.HashSet;
@@ -323,26 +324,66 @@ public final class Runner implements AutoCloseable {
         repeated = null;
     }
 
-    /** A client's model or, without a client, the mean model. */
-    public TrainedModel model(String call, OptionalInt client) {
-        if (!(setup.learning() instanceof FromData from))
-            throw new IllegalArgumentException(
-                    call + " needs a run on data, got one on a task; models() has its numbers");
+    /** The mean model, or the one network with which the algorithm's {@code predict} tests all clients. */
+    public TrainedModel model() {
+        FromData from = fromData("model()");
+        requireSharedLayers("model()");
+        if (!ClientRun.hasOwnPrediction(setup.algorithm())) return trained(from, loop.meanModel(), OptionalInt.empty());
+        int[] clients = loop.read(RunViews::testedClients);
+        TestedNetwork first = tested("model()", clients[0]);
+        boolean ownStatistics = !first.atServer() && loop.task().statistics().local();
+        if (IntStream.of(clients)
+                .skip(1)
+                .anyMatch(i -> ownStatistics || !tested("model()", i).equals(first)))
+            throw noCommonModel("model()", "clients that predict differently");
+        return model(clients[0]);
+    }
 
-        float[] row = client.isPresent() ? loop.model(client.getAsInt()) : loop.meanModel();
+    /** The model with which a client is tested. */
+    public TrainedModel model(int client) {
+        FromData from = fromData("model(client)");
+        requireClient("model(client)", client);
+        TestedNetwork tested = tested("model(client)", client);
+        return trained(
+                from, tested.weights().array(), tested.atServer() ? OptionalInt.empty() : OptionalInt.of(client));
+    }
+
+    public TrainedModel personalModel(int client) {
+        FromData from = fromData("personalModel(client)");
+        requireClient("personalModel(client)", client);
+        return trained(from, loop.model(client), OptionalInt.of(client));
+    }
+
+    private FromData fromData(String call) {
+        if (setup.learning() instanceof FromData from) return from;
+        throw new IllegalArgumentException(call + " needs a run on data, got one on a task; models() has its numbers");
+    }
+
+    private TestedNetwork tested(String call, int client) {
+        return loop.testedNetwork(client)
+                .orElseThrow(() -> new IllegalArgumentException(call
+                        + " needs predictions that are the outputs of one copy of the experiment's model, got others from"
+                        + " the algorithm's predict; scores(client) follows these, and personalModel(client) is the"
+                        + " client's model() alone"));
+    }
+
+    private TrainedModel trained(FromData from, float[] row, OptionalInt client) {
         ModelDescription description =
                 describe.get(client.orElse(0) % describe.size()).get();
         WholeModel model = ((ModelTask) loop.task()).whole(row, client);
         Predictor predictor =
                 Predictor.of(description, from.ofClient(client.orElse(0)).blocks(description), model, setup.runsOn());
-        TrainedModel trained =
-                new TrainedModel(from.shift() == null ? predictor.showing(dataset.orElseThrow()) : predictor);
-        if (client.isEmpty() && setup.training().keepsLayersLocal() && !setup.centralized())
-            UserNotes.print("model() also averages the local layers; model(client) is the model that a client uses.");
-        if (ClientRun.hasOwnPrediction(setup.algorithm()))
-            UserNotes.print(
-                    "This is the network alone. The run's scores come from the algorithm's predict(me, inputs).");
-        return trained;
+        return new TrainedModel(from.shift() == null ? predictor.showing(dataset.orElseThrow()) : predictor);
+    }
+
+    void requireSharedLayers(String call) {
+        if (setup.training().keepsLayersLocal() && !setup.centralized())
+            throw noCommonModel(call, "clients with local layers");
+    }
+
+    static IllegalArgumentException noCommonModel(String call, String got) {
+        return new IllegalArgumentException(
+                call + " needs one model for all clients, got " + got + "; call " + call.replace("()", "(client)"));
     }
 
     public void requireClient(String call, int client) {

@@ -74,7 +74,7 @@ import java.util.stream.Stream;
  * @param corruption what is done to the training images of some clients; null: nothing
  * @param model null: the default for the data
  * @param startFrom null: a random initial model
- * @param localStatistics whether each client has its own statistics of batch normalisation
+ * @param localStatistics whether {@code localStatistics()} was called; clients have their own statistics either way
  * @param validation the share of the training examples that no client trains on; 0: none
  * @param pyTorchInitialisation whether layers start as in PyTorch
  * @param shift how examples differ by client and round; null: not at all
@@ -305,12 +305,6 @@ public record FromData(
         SpareOutputs spare = SpareOutputs.of(dataset(streams).classes(), task);
         SpareClasses.declare(task, spare.positions());
         if (partition instanceof OwnShare own && own.planned()) task.declareSamples(own.sizes());
-        if (localStatistics) task.keepStatisticsLocal();
-        if (localStatistics && !mixed() && !task.statistics().local()) {
-            task.close();
-            throw new IllegalArgumentException(
-                    "localStatistics() needs a model that estimates statistics for batch normalisation, got one without; leave it out");
-        }
         if (shift != null) {
             ShiftRules.checkOrClose(task);
             task.shift(new ShiftedData(

@@ -95,7 +95,6 @@ public final class OptionWarnings {
         sizeCountsTwice(setup).ifPresent(notes::add);
         optimizerBeforeMean(setup).ifPresent(notes::add);
         ArrayCallNotes.of(setup).forEach(notes::add);
-        honestStatistics(setup, run).ifPresent(notes::add);
         untestedSites(setup).ifPresent(notes::add);
         shuffledIndices(setup).ifPresent(notes::add);
         ignoredClients(setup).ifPresent(notes::add);
@@ -134,15 +133,6 @@ public final class OptionWarnings {
         return Optional.of(
                 Text.name(setup.algorithm().getClass()) + " is made for many local steps. With a single one, "
                         + needs.otherwise() + "; call localSteps(20), for example.");
-    }
-
-    private static Optional<String> honestStatistics(Setup setup, ObservedRun run) {
-        if ((setup.attack() == null && setup.channel().reliable())
-                || setup.centralized()
-                || run.loop().get().task().statistics().sent() == 0) return Optional.empty();
-        return Optional.of((setup.attack() != null ? "The attack does not forge" : "The channel's faults do not reach")
-                + " the statistics of batch normalisation, which are estimated from all"
-                + " clients' examples; with localStatistics(), none are shared.");
     }
 
     /**

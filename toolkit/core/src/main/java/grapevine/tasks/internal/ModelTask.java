@@ -24,9 +24,6 @@ public interface ModelTask extends Task, SiteTests.Provider, Shiftable, TestSamp
     /** How the model's gradients are computed, and what prevents a faster way. */
     String gradientPath();
 
-    /** From now on, each client's batch normalisation uses the statistics of its own examples. */
-    void keepStatisticsLocal();
-
     /**
      * From now on, {@link #samples} gives these public numbers, so that nothing follows from the real ones. Only private
      * gradients can then draw batches.

@@ -6,10 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
-import ai.djl.nn.Blocks;
-import ai.djl.nn.SequentialBlock;
-import ai.djl.nn.core.Linear;
-import ai.djl.nn.norm.BatchNorm;
 import grapevine.Claim;
 import grapevine.Contender;
 import grapevine.Experiment;
@@ -38,7 +34,6 @@ import grapevine.core.Attack;
 import grapevine.core.Consensus;
 import grapevine.core.MessageKind;
 import grapevine.core.Round;
-import grapevine.data.Digits;
 import grapevine.data.Showers;
 import grapevine.graph.LazyWeights;
 import grapevine.graph.RandomEdges;
@@ -47,8 +42,6 @@ import grapevine.graph.UniformWeights;
 import grapevine.schedules.CosineDecay;
 import grapevine.tasks.Quadratic;
 import java.util.List;
-import java.util.function.Predicate;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The exact text of the warnings before the first round. */
@@ -62,21 +55,6 @@ class OptionWarningsTest {
 
     private static List<String> said(Experiment experiment) {
         return warningsOf(() -> experiment.run(3).close());
-    }
-
-    @Test
-    @Tag("slow")
-    void anAttackSaysThatItLeavesSharedStatisticsAlone() {
-        Experiment attacked = Experiment.ring(3)
-                .data(new Digits(60, 10, 0))
-                .model(() -> new SequentialBlock()
-                        .add(Blocks.batchFlattenBlock())
-                        .add(Linear.builder().setUnits(10).build())
-                        .add(BatchNorm.builder().build()))
-                .attack(1, new SignFlip());
-        Predicate<String> note = line -> line.startsWith("The attack does not forge the statistics");
-        assertTrue(said(attacked).stream().anyMatch(note));
-        assertTrue(said(attacked.localStatistics()).stream().noneMatch(note));
     }
 
     private static void warns(String warning, Experiment experiment) {

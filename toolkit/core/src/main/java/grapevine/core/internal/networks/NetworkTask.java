@@ -6,6 +6,8 @@ import grapevine.core.Batch;
 import grapevine.core.Task;
 import grapevine.core.internal.gradients.PassTask;
 import java.util.function.ObjDoubleConsumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** A task that trains a neural network on examples, and can train further ones on them. */
 public interface NetworkTask extends Task {
@@ -32,6 +34,9 @@ public interface NetworkTask extends Task {
 
     /** The outputs of a part of a client's model, or of the server's for -1, in a test, where batch normalisation has estimated statistics. */
     NDArray testOutputs(int client, ModelPart part, NDArray model, NDArray inputs);
+
+    /** Chooses the clients whose examples give the statistics of batch normalisation for the mean model or a server's. */
+    void poolStatistics(Supplier<IntStream> clients);
 
     /** Refuses a task without a network, for the sake of this call. */
     static NetworkTask of(String call, Task task) {

@@ -23,11 +23,17 @@ import grapevine.simulation.internal.local.ClientMemory;
 import grapevine.simulation.internal.plan.LocalColumns;
 import grapevine.simulation.internal.plan.RunPlan;
 import grapevine.simulation.internal.plan.TrainingSettings;
+import java.nio.FloatBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
 /** What all rounds and tests of an algorithm in phases share. */
@@ -41,6 +47,9 @@ public final class ClientRun {
     private final NDManager base;
     private final NetworkType common;
     private final Map<List<?>, Batches> batches = new HashMap<>();
+
+    /** The weights with which a client is tested, and whether the server has them. */
+    public record TestedNetwork(FloatBuffer weights, boolean atServer) {}
 
     public ClientRun(
             RunPlan plan,
@@ -137,11 +146,49 @@ public final class ClientRun {
     public Optional<TaskNetworks.PredictionRule> predictionRule(int t) {
         Thread caller = Thread.currentThread();
         return predicts
-                ? Optional.of((client, row, inputs) -> predict(t, client, row, inputs, caller))
+                ? Optional.of((client, row, inputs) -> predict(t, client, row, inputs, caller, (parties, made) -> {}))
                 : Optional.empty();
     }
 
-    private NDArray predict(int t, int client, NDArray row, NDArray inputs, Thread caller) {
+    /**
+     * The copy of a client's model, at the client or the server, whose outputs {@code predict} returns for all test
+     * examples; empty if there is none. Call it during a measurement.
+     */
+    public Optional<TestedNetwork> testedNetwork(int t, int client, NDArray row) {
+        Thread caller = Thread.currentThread();
+        List<Set<TestedNetwork>> byBatch = Collections.synchronizedList(new ArrayList<>());
+        networks("model(client)")
+                .predictBy(Optional.of((i, x, inputs) -> predict(
+                        t, i, x, inputs, caller, (parties, made) -> byBatch.add(giving(made, inputs, parties)))));
+        try {
+            plan.task().evaluate(plan.task().statistics().append(row, client));
+        } finally {
+            networks("model(client)").predictBy(predictionRule(t));
+        }
+        return byBatch.get(0).stream()
+                .filter(network -> byBatch.stream().allMatch(some -> some.contains(network)))
+                .findFirst();
+    }
+
+    /** The networks that a prediction has used, and that give these outputs. The first party is the client. */
+    private Set<TestedNetwork> giving(NDArray outputs, NDArray inputs, List<RoundParty> parties) {
+        Set<TestedNetwork> found = new LinkedHashSet<>();
+        for (RoundParty party : parties)
+            for (NetworkState state : party.networks.values())
+                if (state.type.equals(model(parties.get(0).id))
+                        && new LearnerView(party, state).apply(inputs).contentEquals(outputs))
+                    found.add(new TestedNetwork(
+                            FloatBuffer.wrap(state.weights().toFloatArray()), party.id == ClientMemory.NOBODY));
+        return found;
+    }
+
+    private NDArray predict(
+            int t,
+            int client,
+            NDArray row,
+            NDArray inputs,
+            Thread caller,
+            BiConsumer<List<RoundParty>, NDArray> watcher) {
         try (NDManager scope = base.newSubManager()) {
             RoundScope round = new RoundScope(
                     this, t, memory.changes(scope), scope, true, Optional.empty(), Optional.empty(), caller);
@@ -155,6 +202,7 @@ public final class ClientRun {
                         NDArray made =
                                 algorithm.predict(me, server, LazyCopy.copy(inputs, inputs.getShape(), me.manager()));
                         require(made != null, "predict(me, inputs) needs to return outputs, got null");
+                        watcher.accept(List.of(me, server), made);
                         outputs.add(LazyCopy.copy(made, made.getShape(), inputs.getManager()));
                     }));
             return outputs.head();

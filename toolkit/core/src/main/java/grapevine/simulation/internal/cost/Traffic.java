@@ -9,7 +9,6 @@ import grapevine.simulation.internal.plan.RunPlan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -20,7 +19,7 @@ import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What was sent in one round. The first messages in each direction also carry the statistics of batch normalisation. */
+/** What was sent in one round. */
 public final class Traffic {
     public final int[] clients; // of the rows
     public final List<List<Transfer>> exchanges = new ArrayList<>(); // the calls of each
@@ -29,18 +28,15 @@ public final class Traffic {
     public long bytes;
     public long perLink; // bytes, if all links carried the largest message of each call
     public boolean chosen; // whether clients chose their receivers
-    private final long statistics; // bytes
     private final boolean inRing, compressesAnswers;
     private final NavigableMap<Integer, Integer> together = new TreeMap<>(); // ranges of the first exchange's calls
     private final Set<Integer> acknowledged = new TreeSet<>(); // the positions of uploads in the last exchange
-    private final Set<Transfer.Leg> used = EnumSet.noneOf(Transfer.Leg.class);
 
     public Traffic(RunPlan plan, int[] clients) {
         this.clients = clients;
         overlap = new Overlap(plan.timing().compute() == null ? 0 : clients.length);
         inRing = plan.channel().allReduce();
         compressesAnswers = plan.compressesAnswers();
-        statistics = (long) Float.BYTES * plan.task().statistics().sent();
     }
 
     /** The bytes of one row of each part, without compression. */
@@ -99,9 +95,8 @@ public final class Traffic {
      * @param addsUp whether the receivers need only the weighted sum
      */
     public void toAll(Delivery links, long each, long answer, boolean addsUp) {
-        perLink += (each + answer) / 2 + (perLink == 0 ? statistics : 0);
-        if (links.graph().participants() == 0)
-            add(new Transfer.Uniform(links, each + besides(Transfer.Leg.BETWEEN_CLIENTS)), addsUp);
+        perLink += (each + answer) / 2;
+        if (links.graph().participants() == 0) add(new Transfer.Uniform(links, each), addsUp);
         else viaServer(links, each, client -> answer);
     }
 
@@ -119,7 +114,7 @@ public final class Traffic {
 
     /** Counts messages between clients. A server passes each on, which makes it two. */
     public void between(Delivery links, List<Transfer.Size> sizes) {
-        perLink += sizes.stream().mapToLong(Transfer.Size::bytes).max().orElse(0) + (perLink == 0 ? statistics : 0);
+        perLink += sizes.stream().mapToLong(Transfer.Size::bytes).max().orElse(0);
         if (links.graph().participants() == 0) {
             add(links, Transfer.Leg.BETWEEN_CLIENTS, sizes);
             return;
@@ -143,21 +138,7 @@ public final class Traffic {
     }
 
     public void add(Delivery links, Transfer.Leg leg, List<Transfer.Size> sizes) {
-        long more = sizes.isEmpty() ? 0 : besides(leg);
-        add(
-                new Transfer.Listed(
-                        links,
-                        leg,
-                        more == 0
-                                ? sizes
-                                : sizes.stream()
-                                        .map(one -> new Transfer.Size(one.sender(), one.receiver(), one.bytes() + more))
-                                        .toList()),
-                leg != Transfer.Leg.BETWEEN_CLIENTS);
-    }
-
-    private long besides(Transfer.Leg leg) {
-        return used.add(leg) ? statistics : 0;
+        add(new Transfer.Listed(links, leg, sizes), leg != Transfer.Leg.BETWEEN_CLIENTS);
     }
 
     /** The server tells each sender of a call of the last exchange whether its upload has arrived. */

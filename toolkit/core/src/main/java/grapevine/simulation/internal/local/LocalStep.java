@@ -473,7 +473,7 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
     @Override
     public NDArray outputs(NDArray X, NDArray inputs) {
         requireBatches("outputs(X, inputs)", inputs);
-        return plan.task().outputs(Fusion.read(X), Fusion.read(inputs));
+        return plan.task().outputs(plan.task().statistics().append(Fusion.read(X), clients), Fusion.read(inputs));
     }
 
     private static NDArray owned(NDArray made, NDArray like) {

@@ -3,7 +3,6 @@ package grapevine.simulation.internal.local;
 import ai.djl.ndarray.NDArray;
 import grapevine.core.GradientPrivacy;
 import grapevine.core.LocalOptimizer;
-import grapevine.core.Statistics;
 import grapevine.core.internal.MixedArchitectures;
 import grapevine.machine.Windows;
 import grapevine.privacy.internal.accounting.NoisyAggregation;
@@ -97,8 +96,7 @@ public final class PrivacyRules {
     }
 
     private void checkData() {
-        Statistics statistics = plan.task().statistics();
-        if (statistics.sent() > 0 || statistics.local())
+        if (plan.task().statistics().local())
             refuse(
                     "a model without batch normalisation, whose statistics get no noise",
                     "one with it",

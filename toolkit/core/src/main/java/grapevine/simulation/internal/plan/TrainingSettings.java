@@ -17,6 +17,7 @@ import grapevine.core.Schedule;
 import grapevine.core.Task;
 import grapevine.core.TrainingOption;
 import grapevine.core.internal.gradients.PassTask;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -108,7 +109,7 @@ public record TrainingSettings(
         return only(ClassWeighting.class);
     }
 
-    /** The weight of each of the task's classes; empty if none are chosen. */
+    /** The weights of the task's classes for each client in turn, or once if all have the same; empty if none are chosen. */
     public List<Double> classWeights(Task task) {
         ClassWeighting weighting = weighting();
         if (weighting == null) return List.of();
@@ -116,27 +117,32 @@ public record TrainingSettings(
                 .orElseThrow(() -> new IllegalArgumentException(name(weighting)
                         + " needs data with one class for each example, got the task "
                         + task.getClass().getSimpleName() + "; leave it out"));
-        long[] counts = new long[names.size()];
+        List<List<Double>> each = new ArrayList<>();
+        boolean learns = false;
         for (int i = 0; i < task.clients(); i++) {
-            int[] own = task.classes(i);
-            for (int c = 0; c < own.length; c++) counts[c] += own[c];
+            long[] counts =
+                    Arrays.copyOf(Arrays.stream(task.classes(i)).asLongStream().toArray(), names.size());
+            double[] weights = weighting.of(names, counts.clone());
+            boolean valid = weights != null
+                    && weights.length == counts.length
+                    && Arrays.stream(weights).allMatch(w -> w >= 0 && Double.isFinite(w));
+            learns |= valid && IntStream.range(0, counts.length).anyMatch(c -> counts[c] > 0 && weights[c] > 0);
+            if (!valid || (!learns && i == task.clients() - 1))
+                throw new IllegalArgumentException(name(weighting) + " needs " + counts.length
+                        + " finite weights >= 0, and one > 0 for a class with training examples, got "
+                        + Arrays.toString(weights));
+            each.add(Arrays.stream(weights).boxed().toList());
         }
-        double[] weights = weighting.of(names, counts.clone());
-        if (weights == null
-                || weights.length != counts.length
-                || !Arrays.stream(weights).allMatch(w -> w >= 0 && Double.isFinite(w))
-                || IntStream.range(0, counts.length).noneMatch(c -> counts[c] > 0 && weights[c] > 0))
-            throw new IllegalArgumentException(name(weighting) + " needs " + counts.length
-                    + " finite weights >= 0, and one > 0 for a class with training examples, got "
-                    + Arrays.toString(weights));
-        return Arrays.stream(weights).boxed().toList();
+        return each.stream().allMatch(each.get(0)::equals)
+                ? each.get(0)
+                : each.stream().flatMap(List::stream).toList();
     }
 
     /** Whether the weights of the classes differ from those for classes of one example each. */
     public boolean countsClasses(Task task) {
         if (weighting() == null) return false;
         double[] used = classWeights(task).stream().mapToDouble(w -> w).toArray();
-        long[] ones = new long[used.length];
+        long[] ones = new long[task.weightedClasses().orElseThrow().size()];
         Arrays.fill(ones, 1);
         return !Arrays.equals(used, weighting().of(task.weightedClasses().orElseThrow(), ones));
     }

@@ -76,6 +76,7 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
     final ClientMemory clientMemory;
     final Optional<ClientRun> clientRun; // if the algorithm is written client by client
     final Optional<PrivacyLedger> ledger; // if the plan promises privacy
+    final Uploaders uploaders = new Uploaders(this);
     private final Batches batches;
     private final LocalColumns localColumns;
     private final UsageRecorder usage;
@@ -127,6 +128,7 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
         clientRun = plan.phased()
                 ? Optional.of(new ClientRun(plan, batches, clientMemory, localColumns, type, base))
                 : Optional.empty();
+        if (plan.mixing().graphs() instanceof ProtocolRounds protocol) protocol.carry(this);
     }
 
     private NDArray start(float[] initialModel) {

@@ -1,20 +1,28 @@
 package grapevine.simulation.internal.rounds;
 
+import ai.djl.ndarray.NDArray;
+import grapevine.checkpoint.internal.SavedNetwork.Use;
 import grapevine.core.Records;
+import grapevine.core.internal.StatelessServer;
 import grapevine.graph.SamplingProtocol;
 import grapevine.graph.SamplingProtocol.Outcome;
 import grapevine.graph.Topology;
+import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.cost.Traffic;
 import grapevine.simulation.internal.links.FaultDraws;
+import grapevine.simulation.internal.local.ClientMemory;
+import grapevine.simulation.internal.local.ClientMemory.MemoryKey;
 import grapevine.simulation.internal.plan.MixingSchedule;
 import grapevine.simulation.internal.plan.RunPlan;
 import grapevine.simulation.internal.rounds.ProtocolNetwork.Counts;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A {@link SamplingProtocol} in one run: the participants of each round, and what it costs. Nothing of it is saved; a
@@ -23,6 +31,7 @@ import java.util.stream.IntStream;
 public final class ProtocolRounds implements RunPlan.RunningProtocol {
     private final RunPlan plan;
     private final SamplingProtocol protocol;
+    private LongSupplier serverBytes = () -> 0;
     private ProtocolNetwork network;
     private Supplier<Outcome> rounds;
     private Done last, beforeLast; // a round that is taken back leaves the run at the one before
@@ -66,8 +75,34 @@ public final class ProtocolRounds implements RunPlan.RunningProtocol {
                 after(t + 1).outcome().averaged().stream().mapToInt(i -> i).toArray());
     }
 
+    /** Lets each model carry what the server keeps, since the next round has other aggregators. */
+    void carry(Execution<?> run) {
+        serverBytes = () -> keptByServer(run)
+                .mapToLong(kept -> kept.size() * kept.getDataType().getNumOfBytes())
+                .sum();
+    }
+
+    /** The arrays beside its model that a later round needs. */
+    private Stream<NDArray> keptByServer(Execution<?> run) {
+        if (run.algorithm instanceof StatelessServer own && own.serverIsStateless()) return Stream.empty();
+        return Stream.concat(
+                Records.components(run.state()).values().stream()
+                        .filter(value -> value instanceof NDArray && !Rows.perClient(value, plan.clients()))
+                        .map(NDArray.class::cast),
+                run.clientMemory.entries().entrySet().stream()
+                        .filter(entry -> isServers(entry.getKey()))
+                        .map(Map.Entry::getValue));
+    }
+
+    private static boolean isServers(MemoryKey key) {
+        boolean furtherNetwork = key.kind() == Use.WEIGHTS && !key.name().isEmpty();
+        return key.owner() == ClientMemory.NOBODY
+                && (furtherNetwork || key.kind() == Use.MEMORY || key.kind() == Use.OPTIMIZER);
+    }
+
     /** Replaces the server's messages of round t by the protocol's, with models of the size that the algorithm sent. */
     void recount(int t, Traffic sent) {
+        sent.perLink += serverBytes.getAsLong();
         Counts now = after(t + 1).counts(), before = after(t).counts();
         sent.messages = now.messages() - before.messages();
         sent.bytes = now.bytes() - before.bytes() + (now.models() - before.models()) * sent.perLink;

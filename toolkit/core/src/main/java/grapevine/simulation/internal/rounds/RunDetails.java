@@ -2,13 +2,17 @@ package grapevine.simulation.internal.rounds;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
+import ai.djl.ndarray.types.DataType;
 import grapevine.core.Metric;
 import grapevine.core.Snapshot;
 import grapevine.simulation.internal.AlgorithmUsage;
+import grapevine.simulation.internal.clients.ClientRun;
+import grapevine.simulation.internal.clients.ClientRun.TestedNetwork;
 import grapevine.simulation.internal.clients.MemoryTables;
 import grapevine.simulation.internal.network.ForkHistory;
 import grapevine.simulation.internal.network.MessageLog;
 import grapevine.simulation.internal.plan.RunPlan;
+import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +64,21 @@ public abstract class RunDetails {
     /** The model that a client uses itself, shape (1, d). Call it during a measurement. */
     public final NDArray personalModel(int client) {
         return execution().state().personal().get(client).expandDims(0);
+    }
+
+    /** A client's row of X, shape (1, d). Call it during a measurement. */
+    public final NDArray row(int client) {
+        return execution().state().models().get(client).expandDims(0);
+    }
+
+    /** The network with which a client is tested; empty if its algorithm's {@code predict} is more than one network. */
+    public final Optional<TestedNetwork> testedNetwork(int client) {
+        return read(now -> ClientRun.hasOwnPrediction(plan().algorithm())
+                ? execution().clientRun.orElseThrow().testedNetwork(execution().round(), client, row(client))
+                : Optional.of(new TestedNetwork(
+                        FloatBuffer.wrap(
+                                row(client).toType(DataType.FLOAT32, false).toFloatArray()),
+                        false)));
     }
 
     /** What some clients and the server keep by name. */

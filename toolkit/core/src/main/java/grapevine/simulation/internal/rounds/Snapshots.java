@@ -15,9 +15,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /** Shows metrics the state of a run between two rounds. */
 public record Snapshots<S extends Record & Algorithm.State>(Execution<S> run) {
+
+    /** Gives the mean model the statistics of these clients' examples; with a server, of those whose uploads it has got. */
+    public void poolStatistics(Snapshot averaged) {
+        if (!(run.plan.task() instanceof NetworkTask task)) return;
+        int rows = (int) averaged.models().size(0);
+        task.poolStatistics(() -> run.uploaders.among(
+                IntStream.range(0, rows).map(averaged::client).toArray()));
+    }
 
     /** A snapshot of the honest clients, or of a real peer's own. */
     public Snapshot of(List<NDArray> draws) {

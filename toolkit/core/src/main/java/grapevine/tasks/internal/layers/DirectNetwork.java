@@ -57,20 +57,6 @@ public record DirectNetwork(
                 && Products.availableFor(X.getManager());
     }
 
-    /** The same network with a weight for each class in its loss; empty: none. */
-    public DirectNetwork weighted(List<Double> weights) {
-        return weights.isEmpty()
-                ? this
-                : new DirectNetwork(
-                        layers,
-                        new WeightedObjective(objective, weights),
-                        size,
-                        together,
-                        dropouts,
-                        engineMasks,
-                        clips);
-    }
-
     /** The size of its embedding, if its examples consist of whole numbers below that. */
     public OptionalInt vocabulary() {
         return layers instanceof Sequence all && all.layers().get(0) instanceof LookupLayer first
@@ -305,7 +291,8 @@ public record DirectNetwork(
             float[] row = new float[rows.columns()];
             for (int e = 0; e < rows.rows(); e++) {
                 rows.read(e, 0, row, 0, row.length);
-                objective.derivatives(row, batch.samples(), batch.positions()[from + e], factor);
+                objective.derivatives(
+                        row, batch.samples(), batch.positions()[from + e], factor * (float) batch.weight(from + e));
                 rows.write(e, 0, row, 0, row.length);
             }
             return rows;
@@ -317,7 +304,11 @@ public record DirectNetwork(
             float[] row = new float[rows.columns()];
             for (int e = 0; e < rows.rows(); e++) {
                 rows.read(e, 0, row, 0, row.length);
+                int loss = sums.length - 1;
+                double before = sums[loss], weight = examples.weight(from + e);
+                if (weight != 1) sums[loss] = 0;
                 objective.score(row, examples.samples(), examples.positions()[from + e], sums);
+                if (weight != 1) sums[loss] = before + weight * sums[loss];
             }
             arena.release(mark);
         }

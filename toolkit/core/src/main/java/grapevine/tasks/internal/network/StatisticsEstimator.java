@@ -40,8 +40,6 @@ public final class StatisticsEstimator implements Statistics {
     private final float[] initial;
     private final BitSet estimated = new BitSet();
     private final double[] momentum;
-    private final int[] ofAll;
-    private boolean local;
 
     /**
      * Finds each layer's momentum.
@@ -55,9 +53,6 @@ public final class StatisticsEstimator implements Statistics {
         this.examples = examples;
         initial = network.initialStatistics();
         momentum = initial.length == 0 ? new double[0] : momentum();
-        ofAll = initial.length == 0
-                ? new int[0]
-                : sample(shares.stream().flatMapToInt(Arrays::stream).toArray());
     }
 
     private double[] momentum() {
@@ -113,38 +108,26 @@ public final class StatisticsEstimator implements Statistics {
         return IntStream.range(0, size).map(k -> shuffled[k % shuffled.length]).toArray();
     }
 
-    public void keepLocal() {
-        local = true;
-    }
-
-    @Override
-    public int sent() {
-        return local ? 0 : estimated.cardinality();
-    }
-
     @Override
     public boolean local() {
-        return local && !estimated.isEmpty();
+        return !estimated.isEmpty();
     }
 
     @Override
     public NDArray append(NDArray X, int... clients) {
-        return local() ? append(X, r -> sample(shares.get(clients[r]))) : X;
+        return complete(X, r -> shares.get(clients[r]));
     }
 
-    /** The models with the statistics of all clients' examples, unless they have statistics already. */
-    public NDArray complete(NDArray X) {
-        return append(X, r -> ofAll);
-    }
-
-    /** The models with the statistics of these training examples of each row, unless they have statistics already. */
+    /**
+     * The models with the statistics of these training examples of each row, unless they have statistics already. A row
+     * without examples gets those that the block came with.
+     */
     public NDArray complete(NDArray X, IntFunction<int[]> positions) {
-        return append(X, r -> sample(positions.apply(r)));
-    }
-
-    private NDArray append(NDArray X, IntFunction<int[]> sample) {
         if (estimated.isEmpty() || X.size(1) > network.layout().size()) return X;
-        float[][] rows = passes((int) X.size(0), r -> estimate(X, r, sample.apply(r)));
+        int[][] samples = IntStream.range(0, (int) X.size(0))
+                .mapToObj(r -> sample(positions.apply(r)))
+                .toArray(int[][]::new);
+        float[][] rows = passes(samples.length, r -> samples[r].length == 0 ? initial : estimate(X, r, samples[r]));
         float[] flat = new float[rows.length * initial.length];
         for (int r = 0; r < rows.length; r++) System.arraycopy(rows[r], 0, flat, r * initial.length, initial.length);
         try (NDArray statistics = X.getManager().create(flat, new Shape(rows.length, initial.length))) {
