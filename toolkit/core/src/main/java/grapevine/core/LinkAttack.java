@@ -57,5 +57,11 @@ public interface LinkAttack extends Attack {
         public Optional<NDArray> messageOf(int client) {
             return Optional.ofNullable(messages.get(client));
         }
+
+        @Override
+        public String toString() {
+            return "Link from client " + sender + " to " + (receiver < 0 ? "the server" : "client " + receiver)
+                    + " in round " + round;
+        }
     }
 }

@@ -18,20 +18,17 @@ import java.util.Objects;
  *
  * @param named the messages to all neighbours that have a name
  * @param entries what is kept for single links and clients
- * @param pattern the unnamed messages of the last round that had any, if the network remembers them
+ *
  * @param clients a row for each of the counts per client; null if these are not known
  * @param timeline null if virtual time has decided nothing
  */
 @Persistent("saved runs")
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record SavedNetwork(
-        Map<String, Broadcasts> named,
-        List<Entry> entries,
-        List<String> pattern,
-        double[][] clients,
-        @Added SavedTimeline timeline) {
+        Map<String, Broadcasts> named, List<Entry> entries, double[][] clients, @Added SavedTimeline timeline) {
+
     /** That of a file which has none. */
-    public static final SavedNetwork UNKNOWN = new SavedNetwork(Map.of(), List.of(), List.of(), null, null);
+    public static final SavedNetwork UNKNOWN = new SavedNetwork(Map.of(), List.of(), null, null);
 
     private static final String ARRAY = "network.";
 
@@ -127,7 +124,7 @@ public record SavedNetwork(
 
     /** Adds the arrays as {@link #write} does, without writing out the counts of all clients. */
     public void addArrays(Map<String, NDArray> arrays) {
-        new SavedNetwork(named, entries, pattern, null, timeline).write(arrays);
+        new SavedNetwork(named, entries, null, timeline).write(arrays);
     }
 
     /** The reverse of {@link #write}. */

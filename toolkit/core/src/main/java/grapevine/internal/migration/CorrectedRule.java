@@ -165,6 +165,34 @@ enum CorrectedRule {
             "noOverlap",
             "no client computed or sent more while a message travelled",
             setup -> is(setup, ClientAlgorithm.class) && setup.messagesTakeTime()),
+    UNCOUNTED_MESSAGES(
+            7,
+            "",
+            "what had to be sent again, acknowledged or sent in vain was not counted",
+            setup -> (setup.channel().remembers()
+                            && (!setup.channel().reliable()
+                                    || (!setup.served()
+                                            && (setup.changing() != null
+                                                    || setup.timing().clocks() != null
+                                                    || !setup.availability().full()))))
+                    || (setup.served() && setup.availability().churn() > 0)
+                    || isOwn(setup)),
+    ONE_FATE_PER_ROUND(
+            7,
+            "",
+            "all messages of a round shared the faults of their link, and push-sum knew the counters of dropped shares",
+            setup -> !setup.channel().reliable()),
+    ATTACKS_ON_WHAT_IS_SENT(
+            7,
+            "",
+            "an attack at a server forged models or updates, whichever the algorithm sent",
+            setup -> setup.served() && setup.attack() != null),
+    UNSHARED_REFERENCES(
+            7,
+            "",
+            "compression could build on models that only one end had",
+            setup -> setup.channel().compressAnswers() != null
+                    || (compresses(setup) && (setup.served() || is(setup, RelaySum.class, SybilWall.class)))),
     PREDICTED_EXCHANGES(
             7,
             "predictedExchanges",

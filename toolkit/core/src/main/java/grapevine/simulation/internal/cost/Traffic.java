@@ -47,7 +47,6 @@ public final class Traffic {
     }
 
     public void beginExchange() {
-        countAcknowledgements();
         exchanges.add(new ArrayList<>());
     }
 

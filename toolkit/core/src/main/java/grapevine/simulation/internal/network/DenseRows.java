@@ -212,7 +212,7 @@ record DenseRows(Exchange exchange, Broadcast way, MessageId id, NDList parts, M
             exchange.traffic.between(
                     links, List.of(new Transfer.Size(0, 1, bytes[0]), new Transfer.Size(1, 0, bytes[1])));
         if (links.hasNeighbors() || links.graph().participants() == 0) return;
-        exchange.uploaded(true);
+        exchange.uploaded(true, IntStream.range(0, exchange.clients.length));
         if (MessageEncoder.needsAcknowledgement(rules, parts, encoded.references)) exchange.acknowledgeLast();
     }
 

@@ -170,7 +170,7 @@ public class Envelopes implements Pipeline.Payload<List<Envelope>, List<Envelope
         if (leg == Transfer.Leg.BETWEEN_CLIENTS) exchange.traffic.between(links, sizes);
         else exchange.traffic.add(links, leg, sizes);
         if (leg != Transfer.Leg.TO_SERVER || sent.isEmpty()) return;
-        exchange.uploaded(false);
+        exchange.uploaded(false, sent.stream().mapToInt(Envelope::sender));
         if (sent.stream()
                 .anyMatch(one -> MessageEncoder.needsAcknowledgement(rules, one.rows(), ofUploads.get(one.sender()))))
             exchange.acknowledgeLast();

@@ -15,6 +15,7 @@ import grapevine.simulation.internal.links.Post;
 import grapevine.simulation.internal.links.RoundOutcome;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,7 +44,7 @@ public final class Exchange implements Network {
     private final List<String> unnamed = new ArrayList<>();
     private final List<String> names = new ArrayList<>();
     private int peerCalls, phases;
-    private Optional<Delivery> uploads = Optional.empty(); // the last ones
+    private Optional<BitSet> uploads = Optional.empty(); // the rows whose last ones have arrived
     private int lastUpload; // its position in the traffic
     private boolean reached, missedMix; // whether any upload has reached a server, and whether none of some mix has
 
@@ -218,8 +219,8 @@ public final class Exchange implements Network {
 
     @Override
     public boolean reachesServer() {
-        return uploads.map(last -> last.served)
-                .orElseGet(() -> now.links().delivery().graph().participants() > 0);
+        Delivery links = now.links().delivery();
+        return uploads.isPresent() ? !uploads.get().isEmpty() : links.graph().participants() > 0;
     }
 
     @Override
@@ -227,21 +228,23 @@ public final class Exchange implements Network {
         now = now.at(phases++);
     }
 
-    /** The last call has sent uploads. Those of a mix are answered with their mean. */
-    void uploaded(boolean mix) {
-        uploads = Optional.of(now.links().delivery());
+    /** The last call has sent the uploads of some rows. Those of a mix are answered with their mean. */
+    void uploaded(boolean mix, IntStream rows) {
+        BitSet arrived = new BitSet();
+        rows.filter(row -> contributes(row) && now.links().delivery().served).forEach(arrived::set);
+        uploads = Optional.of(arrived);
         lastUpload = traffic.lastCall() - (mix ? 1 : 0);
-        reached |= reachesServer();
-        missedMix |= mix && !reachesServer();
+        reached |= !arrived.isEmpty();
+        missedMix |= mix && arrived.isEmpty();
     }
 
     public boolean hasUploaded() {
         return uploads.isPresent();
     }
 
-    /** Whether the client of a row takes part, and its last upload was not dropped. */
+    /** Whether the client of a row is among those whose last uploads have arrived. */
     public boolean reachedServer(int row) {
-        return outcome.present(clients[row]) && !uploads.orElseThrow().dropped(0, row);
+        return uploads.orElseThrow().get(row);
     }
 
     /** Whether a server has got none of the uploads, or none for one of its means. */
@@ -251,7 +254,7 @@ public final class Exchange implements Network {
 
     /** The senders of the last uploads learn whether these have arrived, which costs nothing if none can be dropped. */
     public void acknowledgeLast() {
-        if (plan.channel().drop() > 0) traffic.acknowledge(lastUpload);
+        if (plan.channel().drop() > 0 && hasUploaded()) traffic.acknowledge(lastUpload);
     }
 
     @Override
@@ -321,6 +324,13 @@ public final class Exchange implements Network {
     /** Real peers number all calls of a round. */
     int nextPeerCall() {
         return peerCalls++;
+    }
+
+    /** The step has sent everything. */
+    public void endStep() {
+        memory.pattern.sent(unnamed, now.round());
+        traffic.countAcknowledgements();
+        references.stepEnded();
     }
 
     /** The exchange took place. */

@@ -1,7 +1,5 @@
 package grapevine.simulation.internal.network;
 
-import static grapevine.core.Records.require;
-
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.HashSet;
 import java.util.List;
@@ -27,20 +25,27 @@ final class MessagePattern {
                 || plan.centresOnLastAggregate();
     }
 
-    /** Looks at the unnamed messages that an exchange has sent so far. Those at the end may be left out or added. */
+    /** Looks at the unnamed messages that an exchange has sent so far. */
     void sending(List<String> sent, int round) {
-        int both = Math.min(sent.size(), last.size());
-        require(
-                sent.subList(0, both).equals(last.subList(0, both)),
-                "round " + (round + 1)
-                        + ": a network that remembers messages needs the same unnamed ones in each round, got others from "
-                        + plan.algorithm().getClass().getSimpleName()
-                        + "; give each a name, as in round.messages().named(\"model\").mix(X)");
+        requireSame(last.isEmpty() || sent.equals(last.subList(0, Math.min(sent.size(), last.size()))), round);
+    }
+
+    /** Looks at all unnamed messages of an exchange, which has not taken effect yet. */
+    void sent(List<String> all, int round) {
+        requireSame(all.isEmpty() || all.size() >= last.size(), round);
+    }
+
+    private void requireSame(boolean same, int round) {
+        if (!same)
+            throw new IllegalArgumentException("round " + (round + 1)
+                    + ": a network that remembers messages needs the same unnamed ones in each round, got others from "
+                    + plan.algorithm().getClass().getSimpleName()
+                    + "; give each a name, as in round.messages().named(\"model\").mix(X)");
     }
 
     /** The exchange took place, with these unnamed and named messages. */
     void ended(List<String> unnamed, List<String> named) {
-        if (unnamed.size() > last.size()) last = unnamed;
+        if (!unnamed.isEmpty()) last = unnamed;
         if (withNewNames >= MANY_ROUNDS || named.isEmpty() || !plan.keepsMessages()) return;
         withNewNames = names.addAll(named) ? withNewNames + 1 : 0;
         if (withNewNames == MANY_ROUNDS)

@@ -34,7 +34,7 @@ sealed class ModelReferences permits ServerReferences {
     private final BitSet startsKept = new BitSet(); // rows
     private Optional<NDArray> start = Optional.empty();
     private Optional<NDArray> merged = Optional.empty(); // the last models that this exchange gave
-    private boolean sentModels;
+    boolean sentModels;
 
     /** @param before gives the shared columns of the models before the steps that lead to the exchange */
     ModelReferences(Exchange exchange, Supplier<NDArray> before) {
@@ -129,6 +129,9 @@ sealed class ModelReferences permits ServerReferences {
     Optional<NDArray> beforeFirst(NDArray X, boolean firstOfStep) {
         return Optional.of(X);
     }
+
+    /** The step has sent everything. */
+    void stepEnded() {}
 
     /**
      * Keeps what a message to all neighbours led to: its results, or what was sent if the algorithm merges itself.

@@ -96,7 +96,6 @@ public final class NetworkMemory<M extends NetworkMemory.OfName<M>> {
                         named,
                         Stream.concat(store.save().stream(), run.network().entries().stream())
                                 .toList(),
-                        List.of(),
                         run.network().clients(),
                         run.network().timeline()));
     }

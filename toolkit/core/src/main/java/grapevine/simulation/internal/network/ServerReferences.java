@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * both ends have: the model that all clients hold, the server's last answer, or the client's last upload that has arrived.
  */
 final class ServerReferences extends ModelReferences {
-    private static final StoreKey FIRST = START.key(Use.REFERENCE, MessageId.ALL, 0); // the first model that all had
+    private static final StoreKey COMMON = START.key(Use.REFERENCE, MessageId.ALL, 0); // the last model that all had
     private final Map<StoreKey, NDList> answers = new HashMap<>(); // of this exchange
     private final boolean common; // whether the server gave all clients their start
     private boolean centredModels;
@@ -31,8 +31,6 @@ final class ServerReferences extends ModelReferences {
     ServerReferences(Exchange exchange, Supplier<NDArray> before) {
         super(exchange, before);
         common = measured && Windows.equalRows(start());
-        if (common && exchange.store.queue(FIRST).isEmpty() && !exchange.plan.phased())
-            exchange.store.put(FIRST, new NDList(Rows.window(start(), 0, start().getManager())));
     }
 
     @Override
@@ -43,7 +41,14 @@ final class ServerReferences extends ModelReferences {
     @Override
     Optional<NDArray> beforeFirst(NDArray X, boolean firstOfStep) {
         if (common) return Optional.of(X);
-        return exchange.store.row(FIRST, X).map(first -> first.repeat(0, X.size(0)));
+        return exchange.store.row(COMMON, X).map(first -> first.repeat(0, X.size(0)));
+    }
+
+    /** Clients that train for some rounds without sending will need the model from which they all began. */
+    @Override
+    void stepEnded() {
+        if (common && !exchange.hasUploaded())
+            exchange.store.put(COMMON, new NDList(Rows.window(start(), 0, start().getManager())));
     }
 
     @Override

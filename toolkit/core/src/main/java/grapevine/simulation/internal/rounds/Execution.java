@@ -297,7 +297,6 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
         SavedNetwork counts = new SavedNetwork(
                 Map.of(),
                 clientMemory.save(),
-                List.of(),
                 traffic.ofClients(),
                 clock.save(round).orElse(null));
         return new RunState<>(

@@ -68,14 +68,14 @@ record NamedCalls(StepMessages view) implements NamedMessage {
         ChosenLinks links = new ChosenLinks(
                 push, choice, (i, j) -> checked(i, message.apply(i, j), rules, MessageMeanings.Use.READ));
         rules.plan().requireNeighbours(links.call(), "toServer(upload) and fromServer(answer)");
-        view.step.network.beginPhase();
+        view.beginPhase();
         return view.reading.ofInbox(view.spec, view.step.network.send(links, rules, view.step.scope));
     }
 
     @Override
     public List<Message> toServer(IntFunction<NDList> upload) {
         MessageRules rules = withServer("toServer", once().addressing(view.spec));
-        view.step.network.beginPhase();
+        view.beginPhase();
         return view.reading.ofInbox(
                 view.spec,
                 view.step.network.toServer(

@@ -65,6 +65,7 @@ public final class StepMessages implements Messages {
         final Set<List<Object>> noted = new HashSet<>(); // parts of messages to single receivers
         int gradientsAtResult; // calls of the round, at the last mix
         boolean average; // whether that was a mix(A)
+        boolean uploaded; // or has sent to neighbours
         boolean sentOthers; // arrays that have not the width of the models
         boolean sentState; // the models with which the step began
         boolean keptLocalLayers, zeroedLocalLayers, endedWithResult;
@@ -192,7 +193,7 @@ public final class StepMessages implements Messages {
     private MessageRules sending(NDList parts, MessageSpec declared, Merge merge, Optional<Consensus> how) {
         new MessageRules(plan, declared, merge, how).check(parts, step.clients.length);
         MessageRules rules = new MessageRules(plan, completed(declared, parts, merge), merge, how);
-        network.beginPhase();
+        beginPhase();
         if (network instanceof Exchange exchange) exchange.fromState = component(step.state, parts.head());
         network.usage().sentRows(parts, rules);
         calls.sentState |= !parts.isEmpty() && parts.head() == ((Algorithm.State) step.state).models();
@@ -221,6 +222,12 @@ public final class StepMessages implements Messages {
 
     private boolean isNoModel(NDArray A) {
         return meanings.areGradients(A) || meanings.isNumber(A.size() / step.clients.length);
+    }
+
+    /** Clients are about to send. */
+    void beginPhase() {
+        calls.uploaded = true;
+        network.beginPhase();
     }
 
     /** The name of the component that an array is, unless that is the models. */
@@ -350,7 +357,7 @@ public final class StepMessages implements Messages {
     public List<List<Message>> relay(BiFunction<Integer, Integer, NDList> message, MessageKind... kinds) {
         MessageRules rules = addressing(withoutShares(spec.of(kinds)));
         String words = words(spec);
-        network.beginPhase();
+        beginPhase();
         return reading.ofInbox(
                 spec,
                 network.relay(
@@ -441,6 +448,7 @@ public final class StepMessages implements Messages {
         NDArray models = ((Algorithm.State) state).models();
         meanings.turnedOutModels(models);
         meanings.check();
+        if (network instanceof Exchange exchange) exchange.endStep();
         calls.endedWithResult = isResult(models);
         boolean changed = calls.result.isPresent() && !calls.results.contains(models);
         if (changed && (calls.sentState || step.gradientCalls() > calls.gradientsAtResult))
@@ -517,11 +525,12 @@ public final class StepMessages implements Messages {
 
     @Override
     public NDArray arrived() {
-        if (!plan.served() || !network.connected()) return participating();
-        Records.require(
-                ((Exchange) network).hasUploaded(),
-                "arrived() needs an upload earlier in this step, got none; call it after mix or toServer");
-        ((Exchange) network).acknowledgeLast();
+        if (network instanceof Exchange exchange && plan.served()) {
+            Records.require(
+                    calls.uploaded,
+                    "arrived() needs an upload earlier in this step, got none; call it after mix or toServer");
+            exchange.acknowledgeLast();
+        }
         return counted();
     }
 

@@ -226,7 +226,7 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
             exchange = beginExchange(0, first, now);
             last = begin(now, steps, exchange);
             now = gossiped(ended(now, calls.step(now, last)));
-            sent.countAcknowledgements();
+
             dropouts = outcome.dropouts();
             answered = IntStream.of(active).anyMatch(outcome::present) && !exchange.leftUnanswered();
             after = cohort.isEmpty() ? withAbsent(now) : now;
