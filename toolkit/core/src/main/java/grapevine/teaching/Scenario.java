@@ -179,7 +179,9 @@ record Scenario(Setup setup, String calls, boolean data, boolean batchNorm) {
 
     /** A run before its first round. It leaves the task open. */
     Simulation<?> start(Algorithm<?> algorithm, Task task) {
-        Setup whole = setup.with("learning", new OwnTask(task)).with("algorithm", algorithm);
+        Setup whole = setup.with("learning", new OwnTask(task))
+                .with("algorithm", algorithm)
+                .with("evaluateEvery", 1000);
         return Lineage.NONE.start(whole.with("batch", data ? DigitsTask.BATCH : 1), null, true);
     }
 

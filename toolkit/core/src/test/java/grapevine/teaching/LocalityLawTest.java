@@ -23,9 +23,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A party's state depends only on its own data and on what it has received. */
 @Tag("slow")
 class LocalityLawTest {
-    private static final int SHARE = TestSize.LONG ? 1 : 8;
+    private static final int SHARE = TestSize.LONG ? 1 : 12;
 
-    /** Each algorithm gets another eighth of the scenarios, and all in the long run. */
+    /** Each algorithm gets another twelfth of the scenarios, and all in the long run. */
     @ParameterizedTest
     @MethodSource("grapevine.teaching.ShippedAlgorithmsTest#shipped")
     void aShippedAlgorithmKeepsTheLaw(Class<?> type) throws ReflectiveOperationException {

@@ -11,6 +11,7 @@ import grapevine.algorithms.GradientTracking;
 import grapevine.core.Algorithm;
 import grapevine.core.ClientAlgorithm;
 import grapevine.core.Federation;
+import grapevine.core.Inbox;
 import grapevine.core.MessageKind;
 import grapevine.core.Round;
 import grapevine.core.Server;
@@ -56,7 +57,10 @@ class SameLawTest {
                     for (int j : me.neighbors())
                         me.sendTo(j, "model", me.model().weights());
             });
-            all.clients(me -> me.model().set(me.inbox("model").weightedMean()));
+            all.clients(me -> {
+                Inbox inbox = me.inbox("model"); // a client without neighbours has not called sendTo
+                me.model().set(oneByOne ? inbox.weightedMean(me.model().weights()) : inbox.weightedMean());
+            });
         }
     }
 
@@ -117,7 +121,6 @@ class SameLawTest {
         return Stream.of(
                 Arguments.of(new AsMatrix(RATE), new GossipSgd(RATE)),
                 Arguments.of(new PerClient(RATE, false), new GossipSgd(RATE)),
-                Arguments.of(new PerClient(RATE, true), new PerClient(RATE, false)),
                 Arguments.of(new Served(RATE), new FedAvg(RATE)),
                 Arguments.of(new ByUpdate(RATE), new FedAvg(RATE)),
                 Arguments.of(new Tracking(RATE), new GradientTracking(RATE)));
@@ -128,6 +131,13 @@ class SameLawTest {
     void aMethodOfTheManualIsTheSameInEveryForm(Algorithm<?> one, Algorithm<?> other) {
         Findings findings = Laws.same(one, other);
         assertTrue(findings.hold(), () -> one + " and " + other + "\n" + findings);
+    }
+
+    /** The clients of a server have no neighbours, so there the loop sends nothing. */
+    @Test
+    void aLoopOverTheNeighboursIsSendToNeighborsOnEveryGraph() {
+        Findings findings = Laws.same(new PerClient(RATE, true), new PerClient(RATE, false));
+        assertEquals(List.of("federated(8, 8)"), List.copyOf(findings.broken().keySet()), findings::toString);
     }
 
     /** FedAvg with a mistake: one local step whatever the experiment says, or a message too many. */
