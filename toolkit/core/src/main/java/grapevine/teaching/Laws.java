@@ -74,7 +74,7 @@ public final class Laws {
      *
      * <p>Eight clients run on a graph and with a server, under faults, compression, attacks, asynchrony and training
      * options. Each experiment is repeated with other data for one client. As long as no different message has reached a
-     * party, its state, its memory and its test scores must stay the same, bit for bit. That takes a few seconds.
+     * party, its state, its memory and its test scores must stay the same, bit for bit. That takes some ten seconds.
      */
     public static Findings locality(Algorithm<?> algorithm) {
         Trial trial = Trial.of(required("locality(algorithm)", algorithm));
@@ -94,7 +94,7 @@ public final class Laws {
      * <p>Eight clients run both on a graph and with a server, under faults, compression, attacks, defences, deadlines,
      * asynchrony and training options. After each round, the models, the tested model, the metrics, the bytes, the
      * messages and the time must agree up to rounding. An option that only one of them refuses is listed too. That takes
-     * a few seconds.
+     * some ten seconds.
      */
     public static Findings same(Algorithm<?> one, Algorithm<?> other) {
         Trial first = Trial.of(required("same(one, other)", one)),

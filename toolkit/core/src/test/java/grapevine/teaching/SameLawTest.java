@@ -11,7 +11,6 @@ import grapevine.algorithms.GradientTracking;
 import grapevine.core.Algorithm;
 import grapevine.core.ClientAlgorithm;
 import grapevine.core.Federation;
-import grapevine.core.Inbox;
 import grapevine.core.MessageKind;
 import grapevine.core.Round;
 import grapevine.core.Server;
@@ -58,8 +57,8 @@ class SameLawTest {
                         me.sendTo(j, "model", me.model().weights());
             });
             all.clients(me -> {
-                Inbox inbox = me.inbox("model"); // a client without neighbours has not called sendTo
-                me.model().set(oneByOne ? inbox.weightedMean(me.model().weights()) : inbox.weightedMean());
+                boolean sent = !oneByOne || !me.neighbors().isEmpty();
+                if (sent) me.model().set(me.inbox("model").weightedMean());
             });
         }
     }
