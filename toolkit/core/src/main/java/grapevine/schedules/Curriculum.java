@@ -22,8 +22,8 @@ import java.util.stream.IntStream;
  *   in round t client i draws its mini-batches from its g(t) N_i examples with the least loss          (3)
  * </pre>
  *
- * <p>It helps if some labels are wrong, since these examples appear hard. With clean labels, clients only miss useful
- * examples.
+ * <p>It can help if some labels are wrong, since these examples appear hard. That needs enough examples at each client
+ * to train a good teacher; a few hundred may be too few. With clean labels, clients only miss useful examples.
  *
  * <p>Before the first round, each client trains its teacher for {@code teaching} steps.
  *
