@@ -1,5 +1,8 @@
 package grapevine.algorithms;
 
+import java.util.random.RandomGenerator;
+import grapevine.graph.Topology;
+import grapevine.graph.GraphSchedule;
 import static grapevine.fixtures.Refusals.refused;
 import static grapevine.fixtures.WatchedClassifier.CLASSES;
 import static grapevine.fixtures.WatchedClassifier.EXAMPLES;
@@ -190,6 +193,43 @@ class FederatedActiveLearningTest {
                         .toList());
                 assertEquals(expected, set(task.batches.get(1)), choice.toString());
             }
+    }
+
+    /** Client 0 misses round 1. */
+    record MissesOne() implements GraphSchedule {
+        @Override
+        public boolean served() {
+            return true;
+        }
+
+        @Override
+        public Topology at(int t, Topology whole, RandomGenerator random) {
+            return t == 1 ? Topology.served(2, 1) : Topology.served(2, 0, 1);
+        }
+    }
+
+    @Test
+    void aClientThatMissesTheStartOfACycleScoresWithTheModelThatItThenGets() {
+        try (WatchedClassifier task = new WatchedClassifier(EXAMPLES, 7);
+                Run run = Experiment.federated(2, 2)
+                        .graphs(new MissesOne())
+                        .task(task)
+                        .batch(EXAMPLES)
+                        .algorithm(KAFAL.budget(new LabelBudget(4, 3, 2, 1)).choice(Choice.ENTROPY))
+                        .run(2)) {
+            double[] x = run.models()[0];
+            run.run(1);
+            Set<Integer> expected = set(task.batches.get(0));
+            expected.addAll(IntStream.range(0, EXAMPLES)
+                    .boxed()
+                    .filter(e -> !expected.contains(e))
+                    .sorted(Comparator.comparingDouble(e -> Arrays.stream(probabilities(x, example(e)))
+                            .map(p -> p * Math.log(p))
+                            .sum()))
+                    .limit(3)
+                    .toList());
+            assertEquals(expected, set(task.batches.get(2)));
+        }
     }
 
     @Test

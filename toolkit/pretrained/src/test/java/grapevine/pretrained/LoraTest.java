@@ -118,7 +118,7 @@ class LoraTest {
     @Test
     void theLastLayerIsTheWholeLastAdapter() {
         try (Run counted = gossip().trainWith(new LocalLayers(1)).run(0)) {
-            List<String> names = List.copyOf(counted.model().weights().keySet());
+            List<String> names = List.copyOf(counted.model(0).weights().keySet());
             String last = names.get(names.size() - 1).replace(".lora_B.weight", "");
             assertTrue(last.endsWith("down_proj"), last);
             try (Run named = gossip().trainWith(new LocalLayers(last)).run(1)) {
