@@ -1,8 +1,5 @@
 package grapevine.algorithms;
 
-import java.util.random.RandomGenerator;
-import grapevine.graph.Topology;
-import grapevine.graph.GraphSchedule;
 import static grapevine.fixtures.Refusals.refused;
 import static grapevine.fixtures.WatchedClassifier.CLASSES;
 import static grapevine.fixtures.WatchedClassifier.EXAMPLES;
@@ -19,6 +16,8 @@ import grapevine.algorithms.FederatedActiveLearning.Update;
 import grapevine.algorithms.Kafal.Choice;
 import grapevine.data.Digits;
 import grapevine.fixtures.WatchedClassifier;
+import grapevine.graph.GraphSchedule;
+import grapevine.graph.Topology;
 import grapevine.training.LocalEpochs;
 import grapevine.training.Momentum;
 import java.nio.file.Path;
@@ -27,6 +26,7 @@ import java.util.Comparator;
 import java.util.Set;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.ToDoubleFunction;
+import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -210,7 +210,7 @@ class FederatedActiveLearningTest {
 
     @Test
     void aClientThatMissesTheStartOfACycleScoresWithTheModelThatItThenGets() {
-        try (WatchedClassifier task = new WatchedClassifier(EXAMPLES, 7);
+        try (WatchedClassifier task = new WatchedClassifier(EXAMPLES, EXAMPLES);
                 Run run = Experiment.federated(2, 2)
                         .graphs(new MissesOne())
                         .task(task)
@@ -228,7 +228,11 @@ class FederatedActiveLearningTest {
                             .sum()))
                     .limit(3)
                     .toList());
-            assertEquals(expected, set(task.batches.get(2)));
+            assertEquals(
+                    expected,
+                    set(Arrays.stream(run.state("labelled")[0])
+                            .mapToInt(e -> (int) e)
+                            .toArray()));
         }
     }
 
