@@ -31,6 +31,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FederatedActiveLearningTest {
     private static final double ETA = 2;
@@ -208,10 +210,12 @@ class FederatedActiveLearningTest {
         }
     }
 
-    @Test
-    void aClientThatMissesTheStartOfACycleScoresWithTheModelThatItThenGets() {
+    @ParameterizedTest
+    @ValueSource(longs = {0, 1, 2, 3})
+    void aClientThatMissesTheStartOfACycleScoresWithTheModelThatItThenGets(long seed) {
         try (WatchedClassifier task = new WatchedClassifier(EXAMPLES, EXAMPLES);
                 Run run = Experiment.federated(2, 2)
+                        .seed(seed)
                         .graphs(new MissesOne())
                         .task(task)
                         .batch(EXAMPLES)
