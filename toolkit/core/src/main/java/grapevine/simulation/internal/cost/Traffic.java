@@ -27,7 +27,6 @@ public final class Traffic {
     public long messages;
     public long bytes;
     public long perLink; // bytes, if all links carried the largest message of each call
-    public boolean chosen; // whether clients chose their receivers
     private final boolean inRing, compressesAnswers;
     private final NavigableMap<Integer, Integer> together = new TreeMap<>(); // ranges of the first exchange's calls
     private final Set<Integer> acknowledged = new TreeSet<>(); // the positions of uploads in the last exchange

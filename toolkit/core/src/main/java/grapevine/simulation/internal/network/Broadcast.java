@@ -1,8 +1,6 @@
 package grapevine.simulation.internal.network;
 
 import ai.djl.ndarray.NDList;
-import ai.djl.ndarray.NDManager;
-import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.links.Post;
 import java.util.List;
 import java.util.Optional;
@@ -58,12 +56,6 @@ public final class Broadcast {
     /** The copies of one call in the k-th list; none before its first message. */
     NDList known(int k, int call) {
         return call < known.get(k).size() ? known.get(k).get(call) : new NDList();
-    }
-
-    /** The neighbours' copy of one client's row of each part of a call. */
-    NDList known(int call, int row, NDManager owner) {
-        boolean each = known.size() > 1;
-        return Rows.windows(known(each ? row : 0, call), each ? 0 : row, owner);
     }
 
     @SuppressWarnings("ReferenceEquality") // equals would compare the arrays

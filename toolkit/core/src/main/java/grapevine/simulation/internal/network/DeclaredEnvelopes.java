@@ -73,7 +73,6 @@ public final class DeclaredEnvelopes extends Envelopes {
                     "messages of one size to all neighbours, since each waits for those",
                     "others under the name \"" + Quoted.of(id.name()) + '"',
                     "let all clients call sendToNeighbors with arrays of the models' type, or simulate the experiment with run(rounds)");
-        exchange.traffic.chosen |= leg == Transfer.Leg.BETWEEN_CLIENTS;
         all.forEach(one -> drafts.put(List.of(one.sender, one.receiver), one));
     }
 

@@ -135,7 +135,6 @@ public final class Exchange implements Network {
     public List<List<Message>> send(ChosenLinks links, MessageRules rules, NDManager scope) {
         if (!run.transport().simulated()) throw PeerRules.chosenMessages(plan, "calls " + links.call());
         MessageId id = id(rules);
-        traffic.chosen = true;
         return inboxes(new Envelopes(
                 this,
                 rules,

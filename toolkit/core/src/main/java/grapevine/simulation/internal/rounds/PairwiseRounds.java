@@ -86,7 +86,7 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
         @Override
         public OptionalDouble begin(Events.Event event) {
             if (!Durations.chosen(plan)) return OptionalDouble.empty();
-            return OptionalDouble.of(begun(event).duration(new Durations(plan, event.clients())));
+            return OptionalDouble.of(begun(event).duration);
         }
     }
 
@@ -96,15 +96,18 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
         final NDManager scope = base.newSubManager();
         final Optional<MessageLog.Page> logged = newPage();
         final Traffic sent;
+        final Durations durations;
         final S before;
         Optional<Exchange> exchange = Optional.empty();
         LocalRound local;
         S after;
         boolean finite;
+        double duration;
 
         Meeting(Events.Event event) {
             this.event = event;
             sent = new Traffic(plan, event.clients());
+            durations = new Durations(plan, event.clients());
             before = rows(event.clients(), scope);
         }
 
@@ -118,6 +121,7 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
                             event.start().time(),
                             search);
                 else steps(round(), event.time(), search);
+                if (Durations.chosen(plan)) duration = measure();
                 return this;
             } catch (RuntimeException | Error failed) {
                 close();
@@ -171,7 +175,7 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
                     PairwiseRounds.this, memory, outcome, post, sent, new Exchange.Start(start, start), logged);
         }
 
-        double duration(Durations durations) {
+        private double measure() {
             int[] undeclared = local.requests().undeclared(event.clients());
             double computing = 0;
             for (int row = 0; row < undeclared.length && learns(event); row++)
@@ -262,8 +266,6 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
             requireAlike(meeting.before, meeting.after);
             if (meeting.sent.bytes > budget - traffic.bytes) return false;
             write(meeting.after, clients);
-            Durations durations = new Durations(plan, clients);
-            if (Durations.chosen(plan)) meeting.duration(durations);
             meeting.exchange.ifPresent(exchange -> {
                 exchange.commit();
                 exchange.forEachName((name, post) -> memory.of(name).met(clients, post, meeting.before.models()));
@@ -271,7 +273,7 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
             meeting.logged.ifPresent(MessageLog.Page::end);
             events.happened();
             commit(state(), meeting.local, client -> true);
-            traffic.add(meeting.sent, durations.busy);
+            traffic.add(meeting.sent, meeting.durations.busy);
             return true;
         }
     }
