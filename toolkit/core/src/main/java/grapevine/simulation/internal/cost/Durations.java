@@ -165,14 +165,8 @@ public final class Durations {
         }
     }
 
-    /** The time of a two-way link in its slower direction. */
-    public static double longerLatency(Timing timing, RandomStreams streams, int one, int other, long number) {
-        return Math.max(
-                latency(timing, streams, one, other, true, number), latency(timing, streams, other, one, true, number));
-    }
-
     /** A link's time in one direction. In a graph whose links go both ways, the two directions share their random numbers. */
-    static double latency(Timing timing, RandomStreams streams, int from, int to, boolean twoWay, long number) {
+    public static double latency(Timing timing, RandomStreams streams, int from, int to, boolean twoWay, long number) {
         if (timing.link() == null) return 0;
         int first = twoWay ? Math.min(from, to) : to;
         return timing.sending(streams.of("link", first, (long) from + to - first, number), from, to);

@@ -27,7 +27,8 @@ import java.util.stream.IntStream;
  * its error falls as the run goes on.
  *
  * <p>The result depends only on the plan and the round, so nothing is saved, and a fork has that of its own settings.
- * Crashes, traces, splits and triggers are left out, and each client is taken to send one model.
+ * Crashes, traces, splits and triggers are left out. Only the sampler asks for it, so a message is taken to be
+ * the sampler's: a model and a counter.
  */
 final class PairwiseActivity implements IntFunction<Activity> {
     private static final int AHEAD_PER_CLIENT = 1000, MOST_AHEAD = 200_000; // events
@@ -57,13 +58,19 @@ final class PairwiseActivity implements IntFunction<Activity> {
         Availability all = plan.mixing().availability();
         Availability churn = new Availability().churn(all.churn()).away(all.away());
         Events.Clients steady = new SteadyClients(
-                timing, plan.channel(), churn, plan.streams(), i -> gradients(plan, i), modelBytes(plan, width, type));
+                timing,
+                plan.channel(),
+                churn,
+                plan.streams(),
+                i -> gradients(plan, i),
+                messageBytes(plan, width, type));
         return new PairwiseActivity(new Events(graph, timing, plan.streams(), steady), graph.clients());
     }
 
-    private static long modelBytes(RunPlan plan, long width, DataType type) {
+    private static long messageBytes(RunPlan plan, long width, DataType type) {
         Compression compression = plan.channel().compress();
-        return compression == null ? width * type.getNumOfBytes() : compression.bytes(width, type, false);
+        long model = compression == null ? width * type.getNumOfBytes() : compression.bytes(width, type, false);
+        return model + type.getNumOfBytes();
     }
 
     private static int gradients(RunPlan plan, int client) {
@@ -99,10 +106,14 @@ final class PairwiseActivity implements IntFunction<Activity> {
                 time = Math.max(time, timing.computing(streams, pair[row], event.before()[row] * count, count));
             }
             if (pair.length == 1) return OptionalDouble.of(time);
-            LinkSpeeds speeds = new LinkSpeeds(channel);
-            return OptionalDouble.of(time
-                    + Durations.longerLatency(timing, streams, pair[0], pair[1], event.before()[0])
-                    + bytes / Math.min(speeds.of(pair[0], pair[1]), speeds.of(pair[1], pair[0])));
+            long number = event.before()[0];
+            return OptionalDouble.of(
+                    time + Math.max(sending(pair[0], pair[1], number), sending(pair[1], pair[0], number)));
+        }
+
+        private double sending(int from, int to, long number) {
+            return Durations.latency(timing, streams, from, to, true, number)
+                    + bytes / new LinkSpeeds(channel).of(from, to);
         }
     }
 
