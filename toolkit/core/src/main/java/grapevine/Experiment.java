@@ -363,8 +363,8 @@ public final class Experiment {
     }
 
     /**
-     * Each client's batch normalisation uses the statistics of its own training examples, and does not send them. That is
-     * so without this call too.
+     * Each client's batch normalisation uses the statistics of its own training examples, as it always does on a graph. By
+     * default, a server pools those of the clients whose uploads have arrived, and they count as traffic.
      */
     public Experiment localStatistics() {
         return with("localStatistics", true);

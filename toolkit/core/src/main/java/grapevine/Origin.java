@@ -67,6 +67,7 @@ import java.util.stream.Stream;
  * @param runs the runs, or the cells of a sweep row by row; null if they cannot be written
  * @param sweep the sweep of which the runs are cells; null: none
  * @param platform the system and processor; null: the picture does not name them
+ * @param settingsRevision see {@link Corrections#WRITER}
  */
 @Persistent("pictures")
 record Origin(
@@ -77,7 +78,8 @@ record Origin(
         int revision,
         List<Part> runs,
         SweepParts sweep,
-        @Added String platform) {
+        @Added String platform,
+        @Added("0") int settingsRevision) {
     private static final String OF_SWEEPS = "Results.from(path)";
     private static final int LONGEST = 1 << 23; // characters; small enough to fit into memory once parsed
     private static final int LARGEST = 1 << 28; // bytes of a picture
@@ -124,6 +126,7 @@ record Origin(
             String repeat = repeat(type), call = call(runs, sweep), text = null, refused = null;
             JsonObject today = new JsonObject();
             today.addProperty("revision", Corrections.REVISION);
+            today.addProperty(Corrections.WRITER, Corrections.RULES);
             Gson gson = gson(
                     today,
                     repeat,
@@ -132,7 +135,15 @@ record Origin(
                     name -> {});
             try {
                 text = gson.toJson(new Origin(
-                        repeat, call, null, versions(runs), Corrections.REVISION, runs, sweep, Platform.CURRENT));
+                        repeat,
+                        call,
+                        null,
+                        versions(runs),
+                        Corrections.REVISION,
+                        runs,
+                        sweep,
+                        Platform.CURRENT,
+                        Corrections.RULES));
                 String written = text;
                 DataFolder.readOnly(() -> gson.fromJson(written, Origin.class)); // published runs need no download
                 if (text.length() > LONGEST)
@@ -150,7 +161,8 @@ record Origin(
                         Corrections.REVISION,
                         fits ? runs : null,
                         sweep,
-                        Platform.CURRENT));
+                        Platform.CURRENT,
+                        Corrections.RULES));
             }
             for (Part run : runs)
                 text = DataFiles.withoutFolders(text, run.experiment().setup());

@@ -59,7 +59,7 @@ final class RunFile {
         JsonObject json = settings(run.setup, run.code());
         json.addProperty(RunInputs.CHECKSUM, run.data);
         json.addProperty(RunIdentity.REVISION, run.revision);
-        if (run.revision < Corrections.REVISION) json.addProperty(Corrections.WRITER, Corrections.REVISION);
+        json.addProperty(Corrections.WRITER, Corrections.RULES);
         json.asMap().putAll(run.marks.asMap());
         run.inputs.describe(json);
         if (!run.lineage.isEmpty()) {

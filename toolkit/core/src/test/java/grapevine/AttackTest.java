@@ -165,7 +165,7 @@ class AttackTest {
     @Test
     void attackersKnowWhatIsSentAndNoMore() {
         Experiment served = Experiment.federated(8, 2).task(Agreement.from(0, 0, 0, 0, 0, 0, 0, 0));
-        try (Run run = served.attack(4, new Count()).run(30)) {
+        try (Run run = served.attack(4, new Count().onModels()).run(30)) {
             for (double[] model : run.models()) assertTrue(model[0] <= 1, "at most one of two is honest: " + model[0]);
         }
     }

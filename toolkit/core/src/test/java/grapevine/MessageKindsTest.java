@@ -172,14 +172,11 @@ public class MessageKindsTest {
     @Test
     void pushSumsWeightsDrainNeitherUnderDropsNorUnderStaleness() {
         Experiment push = STAR.mixing(new ColumnStochasticWeights()).algorithm(new PushSum(0.01));
-        try (Run dropped = push.channel(c -> c.drop(0.2)).run(300);
+        try (Run dropped = push.task(Agreement.from(8, 0, 0, 0))
+                        .channel(c -> c.drop(0.2))
+                        .run(300);
                 Run late = push.channel(c -> c.staleness(10)).run(10)) {
-            assertEquals(
-                    4,
-                    Arrays.stream(dropped.state("weights"))
-                            .mapToDouble(w -> w[0])
-                            .sum(),
-                    1e-9);
+            for (double[] model : dropped.models()) assertEquals(2, model[0], 1e-9); // no share is lost
             assertEquals(Math.pow(1 - 0.75 / 11, 10), late.state("weights")[0][0], 1e-12);
         }
     }
@@ -198,18 +195,6 @@ public class MessageKindsTest {
     }
 
     @Test
-    void sharesInTransitWaitForAClientWhoseUploadIsDropped() {
-        try (Run run = STAR.algorithm(new GradientTracking(0.1))
-                .channel(c -> c.staleness(2))
-                .run(3)) {
-            assertAllAt(
-                    2,
-                    run.fork(e -> e.channel(new Channel().drop(0.4)).topology(SERVER.topology()))
-                            .run(600));
-        }
-    }
-
-    @Test
     void sharesInTransitArriveAfterAForkToAServer() {
         try (Run run = STAR.algorithm(new GradientTracking(0.1))
                 .channel(c -> c.staleness(2))
@@ -217,7 +202,7 @@ public class MessageKindsTest {
             assertAllAt(
                     2,
                     run.fork(e -> e.channel(new Channel()).topology(SERVER.topology()))
-                            .run(300));
+                            .run(600));
         }
     }
 

@@ -89,8 +89,11 @@ class OnlineParticipantsTest {
         long[] got = new long[1];
         Experiment learning = SERVER.task(new SmallTasks.Field(SmallTasks.zeros(N), X -> X));
         String notes = StoredFiles.notes(() -> {
-            try (Run run = learning.availability(a -> a.churn(0.7)).run(200)) {
-                got[0] = run.history().last().messages() / 2;
+            try (Run run = learning.availability(a -> a.churn(0.7))
+                    .metric(new ClientTraffic())
+                    .run(200)) {
+                got[0] = (long) Arrays.stream(run.history().last().values().get("messagesSent"))
+                        .sum();
             }
         });
         assertEquals(180, (double) got[0], 35);

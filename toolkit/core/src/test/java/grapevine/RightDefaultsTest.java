@@ -12,14 +12,11 @@ import grapevine.algorithms.DiLoCo;
 import grapevine.algorithms.FedAvg;
 import grapevine.algorithms.FedNova;
 import grapevine.algorithms.GossipSgd;
-import grapevine.algorithms.PushSum;
 import grapevine.algorithms.Scaffold;
 import grapevine.attacks.SignFlip;
 import grapevine.channel.ConstantTime;
 import grapevine.channel.LinkMatrix;
-import grapevine.channel.Quantized;
 import grapevine.channel.Stragglers;
-import grapevine.channel.TopK;
 import grapevine.core.Algorithm;
 import grapevine.core.Attack;
 import grapevine.core.ClientAlgorithm;
@@ -31,7 +28,6 @@ import grapevine.data.Digits;
 import grapevine.fixtures.StoredFiles;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Participants;
-import grapevine.graph.RandomEdges;
 import grapevine.graph.ServerWeights;
 import grapevine.graph.Topology;
 import grapevine.graph.UniformWeights;
@@ -107,11 +103,12 @@ class RightDefaultsTest {
     }
 
     @Test
-    void anAttackSeesOnlyTheUploadsThatArrive() {
+    void anAttackSeesTheUploadsThatWillBeDropped() {
         // Of the honest uploads, only that of client 4 arrives. Its gradient is -14, and its step 1.4.
-        assertEquals(List.of(1.4, -14.0), seenWithDrops(new Scaffold(0.1)));
-        assertEquals(List.of(1.4), seenWithDrops(new FedAvg(0.1)));
-        assertEquals(List.of(1.4), seenWithDrops(new Uploading()));
+        List<Double> steps = List.of(1.0, 1.2, 1.3, 1.4);
+        assertEquals(List.of(1.0, 1.2, 1.3, 1.4, -10.0, -12.0, -13.0, -14.0), seenWithDrops(new Scaffold(0.1)));
+        assertEquals(steps, seenWithDrops(new FedAvg(0.1)));
+        assertEquals(steps, seenWithDrops(new Uploading()));
     }
 
     @Test
@@ -210,14 +207,15 @@ class RightDefaultsTest {
     }
 
     @Test
-    void aServersRunSaysOnceThatItsAttackForgesModelsUnlessThatIsDeclared() {
-        assertSaysOnce("has forged the models of FedAvg", FIVE.attack(1, new SignFlip()));
-        assertLacks("forged", FIVE.attack(1, new SignFlip().onUpdates()));
-        Experiment declared = FIVE.attack(1, new SignFlip().onModels());
-        assertLacks("forged", declared);
-        assertSaysOnce("onModels() has had no effect", declared.algorithm(new FedNova(0.1)));
+    void anAttackAtAServerForgesUpdatesUnlessItAsksForModels() {
         assertArrayEquals(
-                FIVE.attack(1, new SignFlip()).run(2).models(), declared.run(2).models());
+                FIVE.attack(1, new SignFlip().onUpdates()).run(2).models(),
+                FIVE.attack(1, new SignFlip()).run(2).models());
+        Experiment declared = FIVE.attack(1, new SignFlip().onModels());
+        assertTrue(assertThrows(IllegalArgumentException.class, () -> declared.algorithm(new FedNova(0.1))
+                        .run(1))
+                .getMessage()
+                .contains("call onUpdates() on the attack"));
         assertTrue(declared.toString().contains("new SignFlip().onModels()"), declared.toString());
         assertEquals(
                 new SignFlip().by(2).onUpdates(),
@@ -234,29 +232,6 @@ class RightDefaultsTest {
         assertSaysOnce("the size counts twice", drawn);
         assertLacks("twice", drawn.mixing(new ServerWeights()));
         assertLacks("twice", drawn.mixing(new ServerWeights(false)));
-    }
-
-    @Test
-    void aRunWarnsThatCopiesOnChangingLinksAreNotCounted() {
-        Experiment ring = Experiment.ring(5).consensusOnly().channel(c -> c.compress(new TopK(0.5)));
-        assertSaysOnce("counts too few bytes", ring.graphs(new RandomEdges(0.5)));
-        assertSaysOnce("counts too few bytes", ring.asynchronous());
-        assertLacks("bytes", ring);
-        assertLacks("bytes", ring.graphs(new RandomEdges(0.5)).channel(c -> c.compress(new Quantized(8))));
-    }
-
-    @Test
-    void aRunSaysOnceWhatClientsLearnOfMessagesThatTheyHaveMissed() {
-        Experiment lossy = FIVE.topology(Topology.ring(5)).gossipSgd().channel(c -> c.drop(0.2));
-        Experiment sparse = lossy.channel(c -> c.compress(new TopK(0.5)));
-        assertSaysOnce("With drop(0.2), compress(new TopK(0.5)) lets clients catch up for free", sparse);
-        assertSaysOnce("catch up for free", sparse.channel(c -> c.drop(0)).availability(a -> a.churn(0.2)));
-        assertLacks("for free", sparse.channel(c -> c.drop(0)));
-        assertLacks("for free", sparse.topology(Topology.federated(5, 5)));
-        assertLacks("for free", lossy.channel(c -> c.compress(new Quantized(8))));
-        assertSaysOnce("are told the counter of each share", lossy.algorithm(new PushSum(0.1)));
-        assertSaysOnce("are told the counter", lossy.algorithm(new PushSum(0.1)).channel(c -> c.duplicate(0.3)));
-        assertLacks("counter", lossy.algorithm(new PushSum(0.1)).channel(c -> c.drop(0)));
     }
 
     /** Counts the steps in which a client is said not to take part. */
@@ -304,15 +279,16 @@ class RightDefaultsTest {
     }
 
     @Test
-    void aRunSaysOnceThatItTookSeveralLateArraysForModelsUnlessTheirKindsAreDeclared() {
-        Experiment ring = FIVE.topology(Topology.ring(5)).algorithm(new Tracking(false, false));
-        assertSaysOnce("all taken for models", ring.channel(c -> c.staleness(2)));
-        assertSaysOnce("all taken for models", ring.channel(c -> c.reorder(0.2)));
-        assertSaysOnce(
-                "all taken for models",
-                ring.algorithm(new Tracking(false, true)).channel(c -> c.staleness(2)));
-        assertLacks("taken for", ring);
-        assertLacks("taken for", ring.algorithm(new Tracking(true, false)).channel(c -> c.staleness(2)));
+    void severalLateArraysAreRefusedUnlessTheirKindsAreDeclared() {
+        Experiment ring = FIVE.topology(Topology.ring(5)).algorithm(new Tracking(false, false)),
+                stale = ring.channel(c -> c.staleness(2));
+        for (Experiment late :
+                List.of(stale, ring.channel(c -> c.reorder(0.2)), stale.algorithm(new Tracking(false, true))))
+            assertTrue(assertThrows(IllegalArgumentException.class, () -> late.run(1))
+                    .getMessage()
+                    .contains("MessageKind.SHARES"));
+        assertEquals(2, ring.run(2).rounds());
+        assertEquals(2, stale.algorithm(new Tracking(true, false)).run(2).rounds());
     }
 
     @Test

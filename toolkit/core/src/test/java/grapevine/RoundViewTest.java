@@ -104,7 +104,7 @@ class RoundViewTest {
 
     @Test
     void aClientShowsItsOwnMemoryAndNamedMessages() {
-        assertHas(ALL.algorithm(new Phased(false)).run(1).inspect(2), "mine 2 5 3 4", "sent: x to client 4 2 5 3 4");
+        assertHas(ALL.algorithm(new Phased(false)).run(1).inspect(2), "mine 2 5 3 4", "sent: x 2 5 3 4");
     }
 
     @Test

@@ -128,8 +128,7 @@ class SharedRowsTest {
                 Run resumed = Run.resume(file).run(2);
                 Run fork = first.fork(e -> e).run(2)) {
             assertTrue(
-                    Files.size(file) < 10 * ROW,
-                    Files.size(file) + " bytes for three shared rows and six clients' own");
+                    Files.size(file) < 11 * ROW, Files.size(file) + " bytes for four shared rows and six clients' own");
             for (Run same : List.of(resumed, fork, first.run(2))) {
                 assertArrayEquals(
                         whole.simulation().model(599), same.simulation().model(599));

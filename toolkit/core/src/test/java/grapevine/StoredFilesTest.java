@@ -74,6 +74,9 @@ class StoredFilesTest {
     /** Its epsilon may be too small, so only a fork can go on, as {@code DpFedAvgTest} checks. */
     private static final String REFUSED = "0.6.0/error-feedback/private.run";
 
+    /** What earlier releases took an algorithm's messages for, which only their notes read. */
+    private static final Set<String> GUESSES = Set.of("sendsModels", "guesses", "doubts");
+
     private static final Map<List<String>, StoredCells> NOTEBOOKS = new HashMap<>();
 
     @TempDir
@@ -379,7 +382,7 @@ class StoredFilesTest {
             if (notes.contains(TODAYS_RULES)) assertEquals(then.round(), now.round());
             else if (old && call.matches(".*new Choco.*klAdam.*")) assertEquals(then.messages(), now.messages());
             else if (old && call.contains("a.crash(1, 1)")) assertNear(StoredFiles.withoutNetworkMetrics(then), now);
-            else assertNear(then, now);
+            else assertDoesNotThrow(() -> assertNear(then, now), call);
         }
     }
 
@@ -410,6 +413,7 @@ class StoredFilesTest {
     private static void assertHolds(JsonElement stored, JsonElement now) {
         if (stored.isJsonObject())
             stored.getAsJsonObject().asMap().forEach((key, value) -> {
+                if (GUESSES.contains(key)) return;
                 assertTrue(now.getAsJsonObject().has(key), key);
                 assertHolds(value, now.getAsJsonObject().get(key));
             });

@@ -186,10 +186,8 @@ public interface Messages {
      * if there are none. Mixing leaves local layers as they are, so only a step that goes on from the result needs this,
      * such as one that gives all clients the server's model. Both arrays have the shape of the models.
      *
-     * <p>An algorithm that reads an inbox cannot have local layers. With a server, one that declares its messages is
-     * refused unless its models come from a {@code mix} or from this call. If an algorithm does neither and declares
-     * nothing, the run calls {@code step} once more, on trial, to check that no client's local layers reach another
-     * client.
+     * <p>An algorithm that reads an inbox cannot have local layers. With a server, an algorithm is refused unless its
+     * models come from a {@code mix} or from this call.
      */
     default NDArray keepLocalLayers(NDArray merged, NDArray own) {
         return merged;

@@ -3,14 +3,19 @@ package grapevine.core;
 import ai.djl.ndarray.NDArray;
 
 /**
- * The statistics of a model's batch normalisation. They are not trained, are no part of X and are never sent: whenever a
- * client's model is tested, the task estimates them from that client's training examples.
+ * The statistics of a model's batch normalisation. They are not trained and are no part of X: whenever a model
+ * is tested, the task estimates them from training examples. These are the client's own, unless a server shares them.
  */
 public interface Statistics {
     /** Those of a model without batch normalisation. */
     Statistics NONE = new Statistics() {};
 
-    /** Whether the model has any. Each client has its own, so equal rows of X may predict differently. */
+    /** How many numbers a client adds to its first upload of a round to share them; 0 if it keeps them to itself. */
+    default int sent() {
+        return 0;
+    }
+
+    /** Whether each client has its own, so that equal rows of X may predict differently. */
     default boolean local() {
         return false;
     }

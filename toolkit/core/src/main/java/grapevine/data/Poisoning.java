@@ -1,7 +1,9 @@
 package grapevine.data;
 
+import grapevine.core.internal.PoisonsData;
+
 /** Changes the data on which Byzantine clients train, instead of their messages. */
-public interface Poisoning {
+public interface Poisoning extends PoisonsData {
 
     /** The same data, with the training examples at these positions changed. */
     Dataset poison(Dataset data, int... positions);

@@ -219,6 +219,11 @@ abstract sealed class BlockTask extends DataTask implements PassTask, CommonStar
     }
 
     @Override
+    public final void shareStatistics(boolean shared) {
+        estimator().share(shared);
+    }
+
+    @Override
     public final WholeModel whole(float[] row, OptionalInt client) {
         if (further.differ()) {
             BlockTask own = further.ofClient(client.orElseThrow());

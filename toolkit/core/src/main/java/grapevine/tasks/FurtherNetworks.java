@@ -197,6 +197,11 @@ final class FurtherNetworks implements TaskNetworks, AutoCloseable {
     Statistics marking(Statistics own) {
         return new Statistics() {
             @Override
+            public int sent() {
+                return differ() ? 0 : own.sent();
+            }
+
+            @Override
             public boolean local() {
                 return differ()
                         ? ofClients.stream().anyMatch(one -> one.statistics().local())

@@ -281,9 +281,15 @@ class MeetingFaultsLawsTest {
             loop.run(40, t -> {});
             assertEquals(40, met.size());
             assertEquals(80, loop.latest().messages());
-            long firsts = 3 * SmallTasks.D * 8, others = 77 * 2 * (8 + 4);
-            assertEquals(firsts + others, loop.latest().bytes());
+            int whole = SmallTasks.D * 8, bytes = 0;
+            int[][] owed = new int[3][3]; // a partner also gets what it has missed, or else all numbers
             for (int[] pair : met) {
+                for (int i : pair) {
+                    int partner = pair[0] + pair[1] - i;
+                    for (int j = 0; j < 3; j++) owed[i][j] += said[i] == null ? whole : 2 * (8 + 4);
+                    bytes += Math.min(owed[i][partner], whole);
+                    owed[i][partner] = 0;
+                }
                 for (int i : pair) said[i] = said[i] == null ? x[i].clone() : top2(x[i], said[i]);
                 for (int c = 0; c < SmallTasks.D; c++) {
                     double pull = 0.3 / 2 * (said[pair[1]][c] - said[pair[0]][c]);
@@ -291,6 +297,7 @@ class MeetingFaultsLawsTest {
                     x[pair[1]][c] -= pull;
                 }
             }
+            assertEquals(bytes, loop.latest().bytes());
             for (int i = 0; i < 3; i++) assertArrayEquals(x[i], loop.models()[i], 1e-12);
         }
     }

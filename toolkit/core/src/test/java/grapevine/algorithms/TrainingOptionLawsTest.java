@@ -1,7 +1,6 @@
 package grapevine.algorithms;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -19,11 +18,9 @@ import grapevine.graph.MixingMatrix;
 import grapevine.graph.RandomEdges;
 import grapevine.graph.Topology;
 import grapevine.schedules.ConstantRate;
-import grapevine.simulation.Executions;
 import grapevine.simulation.Plan;
 import grapevine.simulation.Simulation;
 import grapevine.simulation.Training;
-import grapevine.simulation.internal.rounds.LocalLayersTrial;
 import grapevine.teaching.Bowls;
 import grapevine.training.LocalLayers;
 import grapevine.training.Momentum;
@@ -136,15 +133,6 @@ class TrainingOptionLawsTest {
                 .filter(one -> !one.getClass()
                         .getSimpleName()
                         .matches("Spes.*|Bristle|FedGela|Kafal|Curriculum.*|.*ActiveLearning"));
-    }
-
-    /** Runs spare the shipped algorithms this trial. */
-    @ParameterizedTest
-    @MethodSource("accepting")
-    void localLayersOfOneClientReachNoOther(Algorithm<?> algorithm) {
-        try (Simulation<?> run = Simulation.of(withLocalColumn(algorithm, SmallTasks.random(N, 1)))) {
-            assertDoesNotThrow(() -> LocalLayersTrial.requireApart(Executions.of(run)));
-        }
     }
 
     /** Bowls have a gradient in each column that depends on that column alone. */

@@ -76,9 +76,10 @@ record Averaging(List<Call> calls) implements Algorithm<Averaging.State> {
             case OPERATOR -> messages.mix(X, new WeightedMean());
             case CLIPPED -> messages.mix(X, new CentredClipping(1e9));
             case RECEIVED -> means(X, messages.received(new NDList(X), MessageKind.MODEL), 0);
-            case RELAY -> means(X, messages.relay((i, j) -> new NDList(row(X, i).add(100 * j))), 100);
+            case RELAY ->
+                means(X, messages.relay((i, j) -> new NDList(row(X, i).add(100 * j)), MessageKind.MODEL), 100);
             case TWICE -> round.mix(round.mix(X));
-            case WIDE -> round.mix(X.repeat(1, WIDTH)).get(":, 0:1");
+            case WIDE -> messages.mix(X.repeat(1, WIDTH), MessageKind.MODEL).get(":, 0:1");
             case SHARES -> messages.mix(X, MessageKind.SHARES);
             case POSITIVE -> messages.mix(X, MessageKind.POSITIVE);
             case BALANCED -> messages.balanced(round.mix(X));
@@ -93,7 +94,7 @@ record Averaging(List<Call> calls) implements Algorithm<Averaging.State> {
                 yield means(
                         X,
                         messages.relay(
-                                (i, j) -> new NDList(row(X, i).zerosLike().add(made[0]++))),
+                                (i, j) -> new NDList(row(X, i).zerosLike().add(made[0]++)), MessageKind.VALUES),
                         0);
             }
             case PLUS_100_AT_SERVER -> round.mix(X).add(messages.reachServer() ? 100 : 0);

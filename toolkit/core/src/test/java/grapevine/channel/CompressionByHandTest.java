@@ -10,7 +10,6 @@ import static grapevine.channel.Averaging.Call.OPERATOR;
 import static grapevine.channel.Averaging.Call.POSITIVE;
 import static grapevine.channel.Averaging.Call.RECEIVED;
 import static grapevine.channel.Averaging.Call.RELAY;
-import static grapevine.channel.Averaging.Call.SECOND_PART;
 import static grapevine.channel.Averaging.Call.SHARES;
 import static grapevine.channel.Averaging.by;
 import static grapevine.channel.SmallNetworks.PAIR;
@@ -57,7 +56,9 @@ class CompressionByHandTest {
     void aServerAnswersInFull() {
         Experiment server = ROWS.topology(Topology.federated(2, 2));
         Channel narrow = new Channel().compress(new Quantized(4)).bandwidth(2); // 2 + 16 bytes up, 24 down
-        Measurement sent = after(1, server.channel(narrow));
+        assertEquals(2 * (24 + 24), after(1, server.channel(narrow)).bytes()); // it has no model to compare them with
+        Measurement sent =
+                after(1, server.task(Agreement.from(x(1, 2, 3), x(1, 2, 3))).channel(narrow));
         assertEquals(4, sent.messages());
         assertEquals(2 * (18 + 24), sent.bytes());
         assertEquals((18 + 24) / 2.0, sent.time());
@@ -86,9 +87,7 @@ class CompressionByHandTest {
         double[] first = {2, 2.25, 3, 6, 4.75, 1}, second = {3, 3.5, 2, 5, 3.5, 2};
         for (Experiment pair : List.of(top, top.asynchronous())) {
             assertRounds(pair, first, second, x(4, 3.5, 1, 4, 3.5, 3)); // the third corrects the second number
-            assertEquals(
-                    2 * (24 + 12 + 24),
-                    after(2, pair.algorithm(by(MIX, SECOND_PART))).bytes()); // a new part is whole
+
             assertRounds(pair.algorithm(by(MIX, NONE, MIX)), first, first, second);
             assertEquals(2 * (24 + 12 + 12), after(3, pair).bytes());
         }

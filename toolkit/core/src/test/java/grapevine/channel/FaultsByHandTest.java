@@ -172,13 +172,16 @@ class FaultsByHandTest {
     }
 
     @Test
-    void aDroppedShareIsReplacedByTheOwnEstimateAndItsCounterStillArrives() {
+    void aDroppedShareIsReplacedByTheOwnUnlessItHasACounter() {
         assertRounds(SHARING.channel(DROP), x(8, 0));
-        assertRounds(PAIR.algorithm(by(ZERO_COUNTER)).channel(DROP), x(4, 0)); // there is no estimate
+        assertRounds(PAIR.algorithm(by(ZERO_COUNTER)).channel(DROP), x(4, 0));
         Experiment push = STAR.algorithm(new PushSum()).channel(DROP);
         assertRounds(push, x(18, 0, 0), x(18, 0, 0));
-        // 1/3 + 1/2 + 1/2 and 1/3 + 1/2; then 4/9 + 5/6 and 4/9 + 5/12
-        assertRounds("weights", push, x(4 / 3.0, 5 / 6.0, 5 / 6.0), x(23 / 18.0, 31 / 36.0, 31 / 36.0));
+        assertRounds(
+                "weights",
+                push,
+                x(1 / 3.0, 1 / 2.0, 1 / 2.0),
+                x(1 / 9.0, 1 / 4.0, 1 / 4.0)); // each keeps only its own share
     }
 
     @Test
@@ -232,8 +235,7 @@ class FaultsByHandTest {
 
     @Test
     void anAttackForgesModelsAndSharesButNoCounterAndNoNegativeVariance() {
-        for (Call call : List.of(MIX, IN_PLACE, OPERATOR, RECEIVED, SHARES))
-            assertAttacked(-4, 4, PAIR.algorithm(by(call)));
+        for (Call call : List.of(MIX, IN_PLACE, OPERATOR, RECEIVED)) assertAttacked(-4, 4, PAIR.algorithm(by(call)));
         assertAttacked(-4, 4, PAIR.asynchronous());
         assertAttacked(-4, 4, PUSH);
         assertAttacked(4, 4, PAIR.algorithm(by(POSITIVE)));

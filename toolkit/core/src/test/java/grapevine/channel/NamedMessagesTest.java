@@ -95,12 +95,11 @@ class NamedMessagesTest {
                             flat(occasional(true).channel(channel).run(20).models()),
                             1e-12)));
             assertEquals(
-                    List.of(
-                            "warning: In round 2, Steps sends other messages than before. This network remembers messages between rounds, and"
-                                    + " knows unnamed ones only by their order, so it may take one for another. Give each a name, as in"
-                                    + " round.messages().named(\"model\").mix(X)."),
-                    StandardError.warningsOf(
-                            () -> occasional(false).channel(channel).run(20)));
+                    "round 2: a network that remembers messages needs the same unnamed ones in each round, got others from Steps; give each a name, as in round.messages().named(\"model\").mix(X)",
+                    assertThrows(
+                                    IllegalArgumentException.class,
+                                    () -> occasional(false).channel(channel).run(20))
+                            .getMessage());
         }
         assertEquals(List.of(), StandardError.warningsOf(() -> occasional(false)
                 .channel(c -> c.drop(0.1))

@@ -26,6 +26,7 @@ import grapevine.consensus.CentredClipping;
 import grapevine.consensus.CoordinateMedian;
 import grapevine.core.Algorithm;
 import grapevine.core.Compression;
+import grapevine.core.MessageKind;
 import grapevine.core.Round;
 import grapevine.data.Digits;
 import grapevine.data.Showers;
@@ -99,8 +100,8 @@ class UploadsByHandTest {
     @Test
     void anAttackOnUpdatesFlipsTheStepAndNotTheModel() {
         Experiment e = around(x(9), x(9), x(9));
-        assertRounds(e.attack(1, new SignFlip(1).onUpdates()), x(3, 3, 3), x(5, 5, 5));
-        assertRounds(e.attack(1, new SignFlip(1)), x(3, 3, 3), x(3, 3, 3));
+        assertRounds(e.attack(1, new SignFlip(1)), x(3, 3, 3), x(5, 5, 5));
+        assertRounds(e.attack(1, new SignFlip(1).onModels()), x(3, 3, 3), x(3, 3, 3));
     }
 
     /** An attacker that steps after the merge goes from its last merge, 0 and then 8, to 8. */
@@ -189,13 +190,13 @@ class UploadsByHandTest {
 
     /** Two bits of the model would leave an error of about a tenth of its range for ever. */
     @Test
-    void aModelThatIsClippedScaledCutOrSummedStillReachesTheOptimum() {
+    void aModelThatIsClippedCutOrSummedStillReachesTheOptimum() {
         double[] c = x(0, 0.11, 0.4, 0.33);
         List<BiFunction<NDArray, Round, NDArray>> uploads = List.of(
                 (Y, round) -> round.mix(Y.clip(-1, 1)),
-                (Y, round) -> round.mix(Y.mul(3)).div(3),
-                (Y, round) -> round.mix(Y.get(":, :3")).concat(Y.get(":, 3:"), 1),
-                (Y, round) -> round.messages().received(new NDList(Y.get(":, :3"))).get(0).stream()
+                (Y, round) ->
+                        round.messages().mix(Y.get(":, :3"), MessageKind.MODEL).concat(Y.get(":, 3:"), 1),
+                (Y, round) -> round.messages().received(new NDList(Y.get(":, :3")), MessageKind.MODEL).get(0).stream()
                         .map(one -> one.parts().head().repeat(0, 2).concat(Y.get(":, 3:"), 1))
                         .findFirst()
                         .orElse(Y));

@@ -4,6 +4,7 @@ import static grapevine.clients.ClientFixtures.assertRefusal;
 import static grapevine.clients.ClientFixtures.assertRows;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.ndarray.NDArray;
@@ -147,13 +148,15 @@ class CollectivesTest {
         Compression largest = new TopK(0.3).feedback(false);
         assertGathered(largest, new double[][] {{0, 0, 10}, {6, 0, 0}});
         assertGathered(new Quantized(1), new double[][] {{1, 1, 10}, {6, 0, 0}});
-        assertGathered(new TopK(0.01), new double[][] {{1, 4, 10}, {6, 2, 0}}); // its first message is whole
+
         Experiment sparse = RING.algorithm(GATHER).channel(c -> c.compress(largest));
         assertEquals(2 * (8 + 4), after(1, sparse).bytes());
         assertEquals(List.of(), notes(sparse));
         assertTrue(notes(sparse.channel(c -> c.allReduce(false))).toString().contains("so the means differ"));
-        assertTrue(
-                notes(sparse.channel(c -> c.compress(new TopK(0.3)))).toString().contains("counts twice"));
+        assertTrue(assertThrows(IllegalArgumentException.class, () -> sparse.channel(c -> c.compress(new TopK(0.3)))
+                        .run(1))
+                .getMessage()
+                .contains("feedback(false)"));
     }
 
     private static void assertGathered(Compression compression, double[][] sent) {

@@ -5,10 +5,10 @@ import static grapevine.clients.ClientFixtures.SERVED;
 import static grapevine.clients.ClientFixtures.assertRows;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.ndarray.NDArray;
-import ai.djl.ndarray.NDList;
 import grapevine.Experiment;
 import grapevine.Run;
 import grapevine.algorithms.FedAvg;
@@ -16,23 +16,20 @@ import grapevine.algorithms.GossipSgd;
 import grapevine.attacks.SignFlip;
 import grapevine.channel.TopK;
 import grapevine.consensus.CentredClipping;
+import grapevine.consensus.CoordinateMedian;
 import grapevine.core.Algorithm;
-import grapevine.core.Learner;
 import grapevine.core.MessageKind;
-import grapevine.core.SentMessage;
 import grapevine.fixtures.Phased;
-import grapevine.fixtures.StandardError;
 import grapevine.fixtures.StepAlgorithm;
 import grapevine.tasks.Quadratic;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An array that a client has computed is treated as what it is, whether or not the client declares that. */
+/** An array that a client has computed and declares as a model is treated as its weights are. */
 class ComputedModelsTest {
 
     private static final List<UnaryOperator<Experiment>> OPTIONS = List.of(
@@ -59,7 +56,8 @@ class ComputedModelsTest {
             all.server(server -> server.shareModel(parts));
             all.clients(me -> {
                 me.model().train(0.1);
-                me.sendToServer("y", copy(me.model().part(parts).weights(), byHand));
+                me.sendToServer("y", copy(me.model().part(parts).weights(), byHand))
+                        .as(MessageKind.MODEL);
             });
             all.server(
                     server -> server.model().part(parts).set(server.inbox("y").weightedMean()));
@@ -75,7 +73,7 @@ class ComputedModelsTest {
                 NDArray y = me.inbox("x").value();
                 for (int k = 0; k < me.steps(); k++)
                     y = y.sub(me.model().at(y).gradient().mul(0.1));
-                me.sendToServer("y", y);
+                me.sendToServer("y", y).relativeTo(me.inbox("x").value());
             });
             all.server(server -> server.model().set(server.inbox("y").weightedMean()));
         });
@@ -94,49 +92,14 @@ class ComputedModelsTest {
         }
     }
 
-    @Test
-    @Tag("slow")
-    void aComputedPartOrFurtherNetworkIsTreatedAsItsWeightsAre() {
-        Function<Boolean, Phased> proxy = byHand -> new Phased(all -> {
-            all.server(server ->
-                    server.sendToClients("x", server.network("proxy", "softmax").weights()));
-            all.clients(me -> {
-                Learner small = me.network("proxy", "softmax");
-                small.set(me.inbox("x").value());
-                small.train(0.1);
-                me.sendToServer("y", copy(small.weights(), byHand));
-            });
-            all.server(server ->
-                    server.network("proxy", "softmax").set(server.inbox("y").weightedMean()));
-        });
-        Phased slice = new Phased(all -> {
-            all.server(server -> server.shareModel("head"));
-            all.clients(me -> {
-                me.model().train(0.1);
-                me.sendToServer("y", me.model().weights().get("-90:"));
-            });
-            all.server(
-                    server -> server.model().part("head").set(server.inbox("y").weightedMean()));
-        });
-        for (UnaryOperator<Experiment> option : OPTIONS) {
-            Experiment experiment = option.apply(SERVED);
-            for (String[] parts : List.of(new String[] {"body"}, new String[] {"1.bias", "3.bias"}))
-                assertRows(models(experiment, averaging(false, parts)), models(experiment, averaging(true, parts)), 0);
-            assertRows(models(experiment, averaging(false, "head")), models(experiment, slice), 0);
-            try (Run known = experiment.algorithm(proxy.apply(false)).run(4);
-                    Run computed = experiment.algorithm(proxy.apply(true)).run(4)) {
-                assertRows(known.state("server.network.proxy"), computed.state("server.network.proxy"), 0);
-            }
-        }
-    }
-
     private static Phased gossip(boolean byHand, boolean chosen, boolean singly) {
         return Phased.each(
                 me -> {
                     me.model().train(0.1);
                     NDArray y = copy(me.model().weights(), byHand);
-                    if (chosen) for (int j : me.neighbors()) me.sendTo(j, "y", y);
-                    else me.sendToNeighbors("y", y);
+                    if (chosen)
+                        for (int j : me.neighbors()) me.sendTo(j, "y", y).as(MessageKind.MODEL);
+                    else me.sendToNeighbors("y", y).as(MessageKind.MODEL);
                 },
                 me -> me.model()
                         .set(
@@ -181,88 +144,29 @@ class ComputedModelsTest {
         }
     }
 
-    /** The server keeps the mean of a second upload, which is computed from the start, the end and the last gradient. */
-    private static Phased beside(String what, boolean declared) {
-        return new Phased(all -> {
-            all.server(server -> server.shareModel());
-            all.clients(me -> {
-                NDArray x = me.model().weights(), gradient = me.model().gradient();
-                me.model().train(0.1, 3);
-                NDArray update = me.model().weights().sub(x), variate = update.div(-0.3);
-                NDArray other =
-                        switch (what) {
-                            case "update" -> update;
-                            case "signs" -> update.sign();
-                            case "gradient" -> gradient;
-                            case "variate" -> variate.sub(me.memory().get("c", x.zerosLike()));
-                            default ->
-                                me.model()
-                                        .sumOverExamples(pass -> pass.labels()
-                                                .oneHot(10)
-                                                .transpose()
-                                                .matMul(pass.features()))
-                                        .div(me.samples() / 10.0);
-                        };
-                me.memory().put("c", variate);
-                SentMessage sent = me.sendToServer("y", other, me.model().weights());
-                if (declared) sent.relativeTo(other.zerosLike());
-            });
-            all.server(server -> {
-                NDList means = server.inbox("y").weightedMeans();
-                server.memory().put("mean", means.get(0));
-                server.model().set(means.get(1));
-            });
+    @Test
+    void anUndeclaredArrayIsRefusedOnlyWhereItsMeaningMatters() {
+        Phased undeclared = new Phased(all -> {
+            all.clients(me -> me.sendToServer("y", copy(me.model().weights(), true)));
+            all.server(server -> server.memory().put("y", server.inbox("y").weightedMean()));
         });
-    }
-
-    @Test
-    @Tag("slow")
-    void updatesGradientsControlVariatesAndPrototypesAreTakenAsTheyAre() {
-        for (String what : List.of("update", "signs", "gradient", "variate", "prototypes")) {
-            Experiment experiment = OPTIONS.get(0).apply(SERVED);
-            try (Run declared = experiment.algorithm(beside(what, true)).run(1);
-                    Run judged = experiment.algorithm(beside(what, false)).run(1)) {
-                for (int round = 0; round < 8; round++)
-                    assertRows(
-                            declared.run(1).state("server.mean"), judged.run(1).state("server.mean"), 0);
-            }
-        }
-    }
-
-    @Test
-    void aRunSaysOnceWhatItAssumedAndOnlyWhereThatMatters() {
-        assertEquals(List.of(), StandardError.warningsOf(() -> models(SERVED, averaging(true, "body"))));
-        Experiment experiment = OPTIONS.get(0).apply(SERVED);
-        assertEquals(List.of(), StandardError.warningsOf(() -> models(experiment, averaging(false, "body"))));
         assertEquals(
-                List.of(
-                        "Phased does not say what the message \"y\" is relative to, which matters for compressed uploads."
-                                + " By its numbers, it was taken for a model. If it is a model, send it with .relativeTo(the weights"
-                                + " before its training), and otherwise with .relativeTo(array.zerosLike())."),
-                StandardError.warningsOf(() -> experiment
-                        .algorithm(averaging(true, "body"))
-                        .run(2)
-                        .run(2)
-                        .close()));
+                4,
+                SERVED.channel(c -> c.drop(0.2))
+                        .consensus(new CoordinateMedian())
+                        .algorithm(undeclared)
+                        .run(4)
+                        .rounds());
+        for (UnaryOperator<Experiment> option : OPTIONS)
+            assertTrue(
+                    assertThrows(IllegalArgumentException.class, () -> models(option.apply(SERVED), undeclared))
+                            .getMessage()
+                            .contains(
+                                    " needs to know what Phased sends as the message \"y\", got an array that may be a model or not; declare .as("));
     }
 
     @Test
-    void aRunSaysWhereCompressionMayNotSuitAnUndeclaredArray() {
-        UnaryOperator<Experiment> topK = OPTIONS.get(0);
-        assertTrue(StandardError.warningsOf(() -> models(topK.apply(SERVED), beside("prototypes", false))).stream()
-                .anyMatch(note -> note.contains("distorts prototypes")));
-        for (MessageKind[] kinds : List.of(new MessageKind[0], new MessageKind[] {MessageKind.MODEL})) {
-            StepAlgorithm reading = new StepAlgorithm((X, round) ->
-                    X.mul(round.messages().received(new NDList(X), kinds).size() / 4));
-            assertEquals(
-                    kinds.length == 0,
-                    StandardError.warningsOf(() -> models(topK.apply(DIGITS), reading)).stream()
-                            .anyMatch(note -> note.contains("without the compression's consensus step")));
-        }
-    }
-
-    @Test
-    void aStepThatIsParallelToTheModelIsRecognisedInBothForms() {
+    void aStepThatIsParallelToTheModelIsForgedAlikeInBothForms() {
         double[][] expected = models(LINE, new GossipSgd(0.3));
         StepAlgorithm matrix = new StepAlgorithm(
                 (X, round) -> round.mix(X.sub(round.gradients(X).mul(round.scheduled(0.3)))));
@@ -270,7 +174,7 @@ class ComputedModelsTest {
         Phased clients = Phased.each(
                 me -> {
                     me.model().train(0.3);
-                    me.sendToNeighbors("y", copy(me.model().weights(), true));
+                    me.sendToNeighbors("y", copy(me.model().weights(), true)).as(MessageKind.MODEL);
                 },
                 me -> me.model().set(me.inbox("y").weightedMean()));
         assertRows(expected, models(LINE, clients), 1e-12);

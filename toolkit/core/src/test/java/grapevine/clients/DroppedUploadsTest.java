@@ -3,8 +3,6 @@ package grapevine.clients;
 import static grapevine.clients.ClientFixtures.DIGITS;
 import static grapevine.clients.ClientFixtures.assertRows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.ndarray.NDArray;
 import grapevine.Experiment;
@@ -16,7 +14,6 @@ import grapevine.core.ClientAlgorithm;
 import grapevine.core.Federation;
 import grapevine.core.MessageReference;
 import grapevine.core.Round;
-import grapevine.fixtures.StandardError;
 import grapevine.graph.Topology;
 import grapevine.training.LocalLayers;
 import grapevine.training.Momentum;
@@ -28,7 +25,6 @@ import org.junit.jupiter.api.Test;
 class DroppedUploadsTest {
     private static final Experiment ALL =
             DIGITS.topology(Topology.federated(3, 3)).localSteps(2);
-    private static final String NOTE = "keepsStateIfDropped()";
 
     /** Clients train alone, and send a byte that changes nothing. */
     private static void ping(Federation all) {
@@ -40,14 +36,7 @@ class DroppedUploadsTest {
         all.server(server -> server.inbox("ping").size());
     }
 
-    record Ping(boolean keepsStateIfDropped) implements ClientAlgorithm {
-        @Override
-        public void round(Federation all) {
-            ping(all);
-        }
-    }
-
-    record UndecidedPing() implements ClientAlgorithm {
+    record Ping() implements ClientAlgorithm {
         @Override
         public void round(Federation all) {
             ping(all);
@@ -55,7 +44,7 @@ class DroppedUploadsTest {
     }
 
     /** FedAvg whose clients count their rounds. */
-    record Counting(boolean keepsStateIfDropped, boolean separable) implements Algorithm<Counting.State> {
+    record Counting(boolean separable) implements Algorithm<Counting.State> {
         record State(NDArray models, NDArray rounds) implements Algorithm.State {}
 
         @Override
@@ -76,15 +65,13 @@ class DroppedUploadsTest {
     }
 
     @Test
-    void clientsThatKeepTheirStateTrainAsIfNothingWereDropped() {
+    void clientsTrainAsIfNothingWereDropped() {
         for (Experiment some : List.of(ALL, ALL.topology(Topology.federated(60, 3)))) {
-            Experiment alone = some.trainWith(new Momentum(0.9)).algorithm(new Ping(true));
+            Experiment alone = some.trainWith(new Momentum(0.9)).algorithm(new Ping());
             try (Run reliable = alone.run(6);
-                    Run dropping = lossy(alone).run(6);
-                    Run erasing = lossy(alone).algorithm(new Ping(false)).run(6)) {
+                    Run dropping = lossy(alone).run(6)) {
                 assertRows(reliable.models(), dropping.models(), 0);
                 assertRows(reliable.state("rounds"), dropping.state("rounds"), 0);
-                assertFalse(Arrays.deepEquals(reliable.models(), erasing.models()));
             }
         }
     }
@@ -93,11 +80,11 @@ class DroppedUploadsTest {
     void theMatrixFormKeepsItsRowsAndLeavesTheModelsToTheServer() {
         for (int clients : new int[] {3, 60}) { // the latter computes only the participants' rows
             Experiment some = lossy(ALL.topology(Topology.federated(clients, 2)).localSteps(1));
-            try (Run keeping = some.algorithm(new Counting(true, true)).run(8);
-                    Run erasing = some.algorithm(new Counting(false, true)).run(8)) {
+            try (Run keeping = some.algorithm(new Counting(true)).run(8);
+                    Run allRows = some.algorithm(new Counting(false)).run(8)) {
                 assertEquals(16, sum(keeping.state("rounds")));
-                assertTrue(sum(erasing.state("rounds")) < 16);
-                assertRows(erasing.models(), keeping.models(), 0);
+                assertEquals(16, sum(allRows.state("rounds")));
+                assertRows(allRows.models(), keeping.models(), 1e-6);
             }
         }
     }
@@ -132,7 +119,7 @@ class DroppedUploadsTest {
     }
 
     /** Clients take further steps after the server's mean. */
-    record TunesAfterTheMean(boolean keepsStateIfDropped, boolean fallback) implements ClientAlgorithm {
+    record TunesAfterTheMean(boolean fallback) implements ClientAlgorithm {
         @Override
         public void round(Federation all) {
             all.clients(me -> me.sendToServer("x", me.model().weights()));
@@ -146,27 +133,12 @@ class DroppedUploadsTest {
         }
     }
 
-    /** Clients that go back to before the round lose nothing by that. */
     @Test
-    void aRunTellsOnceThatItHasLeftOutPhasesWhoseResultsClientsWouldKeep() {
+    void clientsGoOnIfNoUploadArrives() {
         Experiment lost = ALL.channel(c -> c.drop(0.999));
-        assertEquals(1, notes(lost.algorithm(new TunesAfterTheMean(true, false))));
-        assertEquals(0, notes(lost.algorithm(new TunesAfterTheMean(true, true))));
-        assertEquals(0, notes(lost.algorithm(new TunesAfterTheMean(false, false))));
-    }
-
-    @Test
-    void aRunTellsOnceThatItHasDiscardedStateOfWhichNothingWasSaid() {
-        assertEquals(1, notes(lossy(ALL).algorithm(new UndecidedPing())));
-        assertEquals(0, notes(ALL.algorithm(new UndecidedPing())));
-        assertEquals(0, notes(lossy(ALL).algorithm(new Ping(false))));
-        assertEquals(0, notes(lossy(ALL).algorithm(new ClientFixtures.Averaging(0.1))));
-        assertEquals(1, notes(lossy(ALL).algorithm(new ClientFixtures.Averaging(0.1, List.of("body")))));
-    }
-
-    private static long notes(Experiment experiment) {
-        return StandardError.linesOf(() -> experiment.run(3).run(3).close()).stream()
-                .filter(line -> line.contains(NOTE))
-                .count();
+        try (Run ending = lost.algorithm(new TunesAfterTheMean(false)).run(3);
+                Run alone = ALL.algorithm(new Ping()).run(3)) {
+            assertRows(alone.models(), ending.models(), 0);
+        }
     }
 }

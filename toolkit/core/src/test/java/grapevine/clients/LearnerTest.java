@@ -30,6 +30,7 @@ import grapevine.core.Client;
 import grapevine.core.GradientTransform;
 import grapevine.core.Learner;
 import grapevine.core.Local;
+import grapevine.core.MessageKind;
 import grapevine.core.Round;
 import grapevine.core.TrainingPass;
 import grapevine.data.Digits;
@@ -248,7 +249,7 @@ class LearnerTest {
             all.clients(me -> {
                 NDArray before = me.model().weights();
                 me.model().train(0.1);
-                me.sendToServer("update", me.model().weights().subi(before));
+                me.sendToServer("update", me.model().weights().subi(before)).as(MessageKind.SHARES);
             });
             all.server(server -> server.model()
                     .set(server.inbox("update")

@@ -162,7 +162,7 @@ class PhasesTest {
     }
 
     @Test
-    void memoryIsWrittenOnlyByThoseWhoseUploadsArrive() {
+    void aClientKeepsItsWorkAndCanAskWhetherItsUploadHasArrived() {
         Run run = SERVER.topology(Topology.federated(4, 2))
                 .channel(c -> c.drop(0.4))
                 .algorithm(new Phased(all -> {
@@ -172,12 +172,16 @@ class PhasesTest {
                     });
                     all.server(server -> server.inbox("here").forEach(one -> server.memory(one.sender())
                             .put("seen", server.memory(one.sender()).get("seen", 0) + 1)));
+                    all.clients(
+                            me -> me.memory().put("seen", me.memory().get("seen", 0) + (me.arrived("here") ? 1 : 0)));
                 }))
                 .run(20);
-        assertArrayEquals(run.state("server.link.seen")[0], column(run.state("rounds")));
-        assertTrue(Arrays.stream(column(run.state("rounds"))).sum() < 40);
+        assertArrayEquals(run.state("server.link.seen")[0], column(run.state("seen")));
+        assertTrue(Arrays.stream(column(run.state("seen"))).sum() < 40);
+        assertEquals(40, Arrays.stream(column(run.state("rounds"))).sum());
+        assertEquals(2 * 40, run.history().last().bytes()); // one byte up, and one down
         assertEquals(
-                List.of("models", "rounds", "server.link.seen", "server.network"),
+                List.of("models", "rounds", "server.link.seen", "seen", "server.network"),
                 run.state().stringColumn("name").asList());
     }
 
@@ -359,12 +363,6 @@ class PhasesTest {
                         new Phased(all -> all.server(server -> server.inbox("x").weightedMean()))));
         assertRefusal(
                 "got a call inside that one", RING.algorithm(new Phased(all -> all.clients(me -> all.clients(send)))));
-        assertRefusal(
-                "send it with for (int j : me.neighbors())",
-                RING.channel(c -> c.staleness(1))
-                        .algorithm(new Phased(all -> all.clients(me -> {
-                            if (me.id() >= all.t()) send.accept(me);
-                        }))));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static grapevine.clients.ClientFixtures.assertRefusal;
 import static grapevine.clients.ClientFixtures.assertRows;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.ndarray.NDArray;
@@ -137,13 +138,14 @@ class SlowLinksTest {
     }
 
     @Test
-    void anUndeclaredAnswerGetsANoteOnlyIfItIsCompressed() {
+    void anUndeclaredAnswerIsRefusedOnlyIfItIsCompressed() {
         Experiment undeclared = SERVER.algorithm(fourSteps(0));
         assertEquals(List.of(), StandardError.warningsOf(() -> after(2, undeclared)));
-        List<String> notes =
-                StandardError.warningsOf(() -> after(2, undeclared.channel(c -> c.compressAnswers(new Quantized(8)))));
-        assertEquals(1, notes.size());
-        assertTrue(notes.get(0).contains("MessageKind.SHARES"), notes.get(0));
+        String refusal = assertThrows(
+                        IllegalArgumentException.class,
+                        () -> after(2, undeclared.channel(c -> c.compressAnswers(new Quantized(8)))))
+                .getMessage();
+        assertTrue(refusal.contains("server.sent(name).as(MessageKind.SHARES)"), refusal);
     }
 
     @Test

@@ -6,6 +6,8 @@ import static grapevine.clients.ClientFixtures.assertRefusal;
 import static grapevine.clients.ClientFixtures.assertRows;
 import static grapevine.fixtures.Phased.each;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.types.DataType;
@@ -21,7 +23,6 @@ import grapevine.core.Layout;
 import grapevine.core.Learner;
 import grapevine.core.MessageKind;
 import grapevine.fixtures.Phased;
-import grapevine.fixtures.StandardError;
 import grapevine.graph.Topology;
 import grapevine.training.LocalLayers;
 import java.util.List;
@@ -101,6 +102,7 @@ class TensorCompressionTest {
     @Test
     void aServersAnswersBringTheirTensors() {
         Phased update = new Phased(all -> all.server(server -> {
+            server.model().set(server.model().weights().add(1));
             server.shareModel("body");
             server.sendToClients("update", server.model().part("head").weights().mul(0.1));
             server.sent("update")
@@ -160,10 +162,9 @@ class TensorCompressionTest {
         assertEquals(
                 Set.of(BODY + ", " + HEAD),
                 seen(uploading(me -> me.sendToServer("m", me.model().gradient()))));
-        assertEquals(
-                Set.of("m [2, 3]"),
-                seen(uploading(
-                        me -> me.sendToServer("m", me.manager().arange(6f).reshape(2, 3)))));
+        assertEquals(Set.of("m [2, 3]"), seen(uploading(me -> me.sendToServer(
+                        "m", me.manager().arange(6f).reshape(2, 3))
+                .as(MessageKind.VALUES))));
         assertEquals(
                 Set.of(BODY, HEAD),
                 seen(uploading(me -> {
@@ -178,16 +179,12 @@ class TensorCompressionTest {
     }
 
     @Test
-    void aVectorOfUnknownTensorsIsOneTensorAndTheRunSaysSo() {
+    void aVectorOfUnknownTensorsIsRefused() {
         Experiment undeclared = uploading(
                 me -> me.sendToServer("m", me.model().part("head").gradient()).as(MessageKind.SHARES));
-        List<String> printed = StandardError.linesOf(() -> assertEquals(Set.of("x [90]"), seen(undeclared)));
-        assertEquals(
-                1,
-                printed.stream()
-                        .filter(line -> line.contains("does not say which tensors"))
-                        .count(),
-                printed::toString);
+        assertTrue(assertThrows(IllegalArgumentException.class, () -> seen(undeclared))
+                .getMessage()
+                .contains(".layout(part.layout())"));
     }
 
     @Test

@@ -10,8 +10,6 @@ import grapevine.algorithms.FedAvg;
 import grapevine.algorithms.GossipSgd;
 import grapevine.algorithms.GradientTracking;
 import grapevine.algorithms.Scaffold;
-import grapevine.attacks.ALittleIsEnough;
-import grapevine.attacks.InnerProductManipulation;
 import grapevine.core.Algorithm;
 import grapevine.core.Client;
 import grapevine.core.ClientAlgorithm;
@@ -22,9 +20,7 @@ import grapevine.core.MessageKind;
 import grapevine.core.Records;
 import grapevine.core.Server;
 import grapevine.training.LocalLayers;
-import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Four shipped algorithms, written client by client. */
@@ -35,7 +31,14 @@ final class ClientForms {
 
     private ClientForms() {}
 
-    record Gossip(boolean keepsStateIfDropped) implements ClientAlgorithm {
+    /** The shipped algorithms' models are the server's, so their shared layers stay as they were if no upload arrives. */
+    private static void beginAgainIfUnanswered(Client me, boolean localHead) {
+        Learner shared = localHead ? me.model().part("body") : me.model();
+        if (!me.inbox("unused").isEmpty())
+            shared.set(me.memory().get("x").get(":{}", shared.layout().size()));
+    }
+
+    record Gossip() implements ClientAlgorithm {
         @Override
         public void round(Federation all) {
             all.clients(me -> {
@@ -46,7 +49,7 @@ final class ClientForms {
         }
     }
 
-    record Tracking(boolean keepsStateIfDropped) implements ClientAlgorithm {
+    record Tracking() implements ClientAlgorithm {
         @Override
         public void round(Federation all) {
             double eta = all.scheduled(RATE);
@@ -71,34 +74,35 @@ final class ClientForms {
     }
 
     /**
-     * Clients with their {@code ownStarts} train from these until the server has answered, as the shipped ones do. Only
-     * those with local layers keep their training if their upload is dropped.
+     * Clients with their {@code ownStarts} train from these until the server has answered, as the shipped ones do.
      */
-    record Averaging(boolean ownStarts, boolean keepsStateIfDropped) implements ClientAlgorithm {
+    record Averaging(boolean ownStarts, boolean localHead) implements ClientAlgorithm {
         @Override
         public void round(Federation all) {
             if (!ownStarts) all.server(Server::shareModel);
             all.clients(me -> {
+                me.memory().put("x", me.model().weights());
                 me.model().train(RATE);
                 me.sendToServer("model", me.model().weights());
             });
             all.server(server -> {
-                if (ownStarts && server.inbox("model").isEmpty())
+                if (ownStarts
+                        && server.inbox("model").isEmpty()
+                        && !server.memory().has("answered")) {
                     server.sendToClients("unused", server.model().weights());
+                    return;
+                }
+                server.memory().put("answered", 1);
                 server.model().set(server.inbox("model").weightedMean());
                 if (ownStarts) server.shareModel();
             });
+            all.clients(me -> beginAgainIfUnanswered(me, localHead));
         }
     }
 
     /** With the shipped algorithm's rules for a defence and for a compressor without error feedback. */
     record Scaffolding(
-            boolean ownStarts,
-            boolean defended,
-            boolean feedback,
-            boolean localHead,
-            Compression compression,
-            boolean declared)
+            boolean ownStarts, boolean defended, boolean feedback, boolean localHead, Compression compression)
             implements ClientAlgorithm {
         @Override
         public void round(Federation all) {
@@ -107,13 +111,14 @@ final class ClientForms {
             });
             all.clients(me -> train(me, all.scheduled(RATE)));
             all.clients(me -> {
-                NDArray sent = me.uploaded("update").get(1),
-                        change = me.memory().get("change");
-                if (!defended && !feedback) change = sent;
+                NDArray change = me.memory().get("change");
+                if (!defended && !feedback) change = me.uploaded("update").get(1);
                 else if (localHead)
                     change.set(
                             new NDIndex("{}:", me.model().part("body").layout().size()), 0);
-                me.memory().put("c", me.memory().get("c", change.zerosLike()).add(change));
+                if (me.arrived("update"))
+                    me.memory()
+                            .put("c", me.memory().get("c", change.zerosLike()).add(change));
                 me.memory().remove("change");
             });
             all.server(server -> {
@@ -125,6 +130,7 @@ final class ClientForms {
                 server.memory().put("c", common(server).add(mean.get(1).mul(server.participantsShare())));
                 if (first) download(server);
             });
+            all.clients(me -> beginAgainIfUnanswered(me, localHead));
             if (ownStarts) all.clients(me -> me.inbox("c")); // the next round brings it again
         }
 
@@ -140,6 +146,7 @@ final class ClientForms {
         private void train(Client me, double eta) {
             Learner model = me.model();
             NDArray x = model.weights(), c = me.inbox("c").valueOr(x.zerosLike());
+            me.memory().put("x", x);
             NDArray correction = c.sub(me.memory().get("c", x.zerosLike()));
             me.repeat(
                     me.steps(),
@@ -151,8 +158,8 @@ final class ClientForms {
             if (!defended && !feedback && compression != null && compression.unbiased())
                 change = change.div(1 + Math.max(0, compression.squaredError(x.size())));
             me.memory().put("change", change);
-            var sent = me.sendToServer("update", model.weights(), defended ? change.sub(correction) : change);
-            if (declared) sent.relativeTo(x, x.zerosLike());
+            me.sendToServer("update", model.weights(), defended ? change.sub(correction) : change)
+                    .relativeTo(x, x.zerosLike());
         }
     }
 
@@ -182,28 +189,21 @@ final class ClientForms {
         boolean localHead = c.options().contains(new Option("trainWith", new LocalLayers(1)));
         Compression compression = (Compression) c.value("compress");
         List<ClientAlgorithm> twins = List.of(
-                new Gossip(localHead),
-                new Tracking(localHead),
+                new Gossip(),
+                new Tracking(),
                 new Averaging(ownStarts, localHead),
                 new Scaffolding(
                         ownStarts,
                         c.has("consensus"),
                         compression != null && compression.remembers(),
                         localHead,
-                        compression,
-                        false));
+                        compression));
         return Records.with(c, "algorithm", twins.get(SHIPPED.indexOf(c.algorithm())));
     }
 
-    /** The run has to guess what an undeclared array is. If it warns that its guess has varied, its advice has to help. */
+    /** The case and its twin give the same bytes, time and models. */
     static String check(Case c) {
-        Case twin = twin(c);
-        if (twin.algorithm() instanceof Scaffolding scaffolding
-                && Trial.of(twin).warnings().stream().anyMatch(line -> line.contains("a model in some rounds"))) {
-            requireSame(c, Records.with(twin, "algorithm", Records.with(scaffolding, "declared", true)));
-            return "same once it is declared";
-        }
-        requireSame(c, twin);
+        requireSame(c, twin(c));
         return "same";
     }
 
@@ -217,26 +217,9 @@ final class ClientForms {
             expected = Outcome.of(c.experiment(), 1);
             found = Outcome.of(twin.experiment(), 1);
         }
-        if (!foreseesDrops(c) && !copiesAnAbsentClientsStep(c))
-            assertEquals(0, expected.modelDistance(found), c.problem().hasData() ? 1e-4 : 1e-8, "models");
+
+        assertEquals(0, expected.modelDistance(found), c.problem().hasData() ? 1e-4 : 1e-8, "models");
         if (Trial.of(c).warnings().isEmpty())
             assertEquals(List.of(), Trial.of(twin).warnings());
-    }
-
-    /** In the matrix form, a client that misses the first round is known by a step that it has never taken or sent. */
-    private static boolean copiesAnAbsentClientsStep(Case c) {
-        if (c.served() || c.has("asynchronous") || !(c.value("compress") instanceof Compression how && how.remembers()))
-            return false;
-        double[][] before = c.experiment().run(0).models(),
-                after = c.experiment().run(1).models();
-        return IntStream.range(0, before.length).anyMatch(i -> Arrays.equals(before[i], after[i]));
-    }
-
-    /** The shipped SCAFFOLD clears a control variate that will be dropped, which these attacks see. No client could. */
-    private static boolean foreseesDrops(Case c) {
-        return c.algorithm() instanceof Scaffold
-                && c.has("drop")
-                && (c.value("attack") instanceof ALittleIsEnough
-                        || c.value("attack") instanceof InnerProductManipulation);
     }
 }

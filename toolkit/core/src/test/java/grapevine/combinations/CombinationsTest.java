@@ -91,9 +91,6 @@ class CombinationsTest {
                                 c -> Invariances.interrupted(ClientForms.twin(c), folder.resolve("run")));
                 }));
         assertTrue(failures.isEmpty(), () -> String.join("\n", failures));
-        assertTrue(
-                counts.getOrDefault("equal: same once it is declared", 0) <= 1 + SEEDS_OF_TWINS / 100,
-                "guesses fail too often: " + counts);
     }
 
     /** Refused cases are drawn again, so that each seed checks one that runs. */

@@ -27,7 +27,6 @@ import grapevine.consensus.NearestNeighbours;
 import grapevine.consensus.TrimmedMean;
 import grapevine.core.Algorithm;
 import grapevine.core.Attack;
-import grapevine.core.Compression;
 import grapevine.core.MessageKind;
 import grapevine.core.Messages.Message;
 import grapevine.core.NamedMessage;
@@ -50,7 +49,6 @@ final class EqualAlgorithms {
         MODEL,
         NAMED_MODEL,
         UPDATE,
-        UNDECLARED_UPDATE,
         UPLOADED_MODEL,
         UPLOADED_UPDATE,
         PUSHED_MODEL
@@ -77,13 +75,14 @@ final class EqualAlgorithms {
                                             X,
                                             round.scheduled(RATE),
                                             round.local().steps());
-            NamedMessage named = round.messages().named("model");
+            NamedMessage named = round.messages()
+                    .named("model", form == Form.UPLOADED_UPDATE ? MessageKind.SHARES : MessageKind.MODEL);
             return new GossipSgd.State(
                     switch (form) {
                         case MODEL -> round.mix(Y);
                         case NAMED_MODEL -> named.mix(Y);
                         case UPDATE -> X.add(round.messages().mix(Y.sub(X), MessageKind.SHARES));
-                        case UNDECLARED_UPDATE -> X.add(round.mix(Y.sub(X)));
+
                         case UPLOADED_MODEL ->
                             X.zerosLike().add(moved(X.get(0), named.toServer(i -> new NDList(Y.get(i)))));
                         case UPLOADED_UPDATE ->
@@ -165,18 +164,17 @@ final class EqualAlgorithms {
 
     private static List<Algorithm<?>> twins(Case c) {
         List<Algorithm<?>> all = new ArrayList<>(List.of(new FedProx(RATE, 0), new LocalSgd(Form.MODEL)));
-        // Each name has its own random numbers.
-        boolean draws = new GaussianNoise().onUpdates().equals(c.value("attack"))
-                || (c.value("compress") instanceof Compression compression && compression.unbiased());
-        boolean read = !draws && !c.has("consensus");
-        if (!draws) all.add(new LocalSgd(Form.NAMED_MODEL));
+        boolean read = !c.has("consensus");
+        all.add(new LocalSgd(Form.NAMED_MODEL));
         if (!c.served()) {
-            // Only mix takes CHOCO's step.
-            if (read && !c.has("compress")) all.add(new LocalSgd(Form.PUSHED_MODEL));
+            // A message for one receiver has a copy for each link, and is forged by itself.
+            boolean perLink = new GaussianNoise().onUpdates().equals(c.value("attack"))
+                    || (c.has("compress") && (c.has("churn") || c.has("staleness") || c.has("reorder")));
+            if (read && !perLink) all.add(new LocalSgd(Form.PUSHED_MODEL));
             return all;
         }
         all.addAll(List.of(new GossipSgd(RATE), new FedNova(RATE), new LocalSgd(Form.UPDATE)));
-        if (!c.has("consensus")) all.add(new LocalSgd(Form.UNDECLARED_UPDATE));
+
         if (read) all.addAll(List.of(new LocalSgd(Form.UPLOADED_MODEL), new LocalSgd(Form.UPLOADED_UPDATE)));
         return all;
     }

@@ -83,12 +83,10 @@ class RareCombinationsTest {
 
     /** On parabolas that start at 0, the first change of a control variate is about as long as the model, and parallel to it. */
     @Test
-    void aControlVariateThatLooksLikeAModelIsReportedAndCanBeDeclared() {
+    void aControlVariateThatLooksLikeAModelIsNotTakenForOne() {
         Option clipping = new Option("consensus", new CentredClipping(0.1));
         Topology all = Topology.federated(Problem.CLIENTS, Problem.CLIENTS);
-        assertEquals(
-                "same once it is declared",
-                ClientForms.check(new Case(all, Problem.PARABOLAS, new Scaffold(), List.of(clipping), 0)));
+        assertEquals("same", ClientForms.check(new Case(all, Problem.PARABOLAS, new Scaffold(), List.of(clipping), 0)));
     }
 
     @Test

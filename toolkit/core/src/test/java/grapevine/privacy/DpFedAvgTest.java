@@ -168,8 +168,8 @@ class DpFedAvgTest {
         var file = StoredFiles.file(StoredFiles.SIXTH_RELEASE, "error-feedback/private.run");
         assertEquals(
                 List.of(
-                        file + " holds results of an earlier Grapevine, which may have been corrected since."
-                                + " To compute them again, run the experiment instead of resuming it.",
+                        file
+                                + " goes on under today's rules. In its rounds so far, compression could build on models that only one end had.",
                         "The epsilon of this run may be too small, and only a fork can go on: " + errorFeedback("TopK")
                                 + "."),
                 linesOf(() -> saved[0] = Run.resume(file)));

@@ -156,40 +156,6 @@ class MessageReferenceTest {
         return round.local().descend(sinceLastExchange(round).mix(round.local().descend(X, 0.3)), 0.3);
     }
 
-    @Test
-    void aRunWarnsWhereTheLastExchangeNeedsAnArray() {
-        Experiment attacked = SERVER.attack(1, new SignFlip().onUpdates()),
-                defended = SERVER.consensus(new CentredClipping(1));
-        BiFunction<NDArray, Round, NDArray>
-                rare =
-                        (X, round) -> round.local().t() % 2 == 0
-                                ? X.add(1)
-                                : sinceLastExchange(round).named("model").mix(X.add(1)),
-                piece =
-                        (X, round) -> sinceLastExchange(round)
-                                .mix(X.get(":, :1").add(1))
-                                .repeat(1, 2),
-                mixFirst = (X, round) -> sinceLastExchange(round).mix(X).add(1);
-        assertEquals(doubt("sends its model in some rounds only", "compressed uploads"), doubts(SPARSE, rare));
-        assertEquals(
-                doubt("sends an array that is not a whole model", "the attack on updates"), doubts(attacked, piece));
-        assertEquals(
-                doubt("changes its model after it has mixed it", "the centre of the defence"),
-                doubts(defended, mixFirst));
-        assertEquals(
-                doubt("changes its model after it has mixed it", "the attack on updates"),
-                doubts(attacked, MessageReferenceTest::around));
-        assertEquals(
-                doubt("sends several models in one step", "compressed uploads"),
-                doubts(SPARSE, (X, round) -> sinceLastExchange(round)
-                        .mix(sinceLastExchange(round).mix(X.add(1)).add(1))));
-        for (var step : List.of(rare, piece, mixFirst)) assertEquals(List.of(), doubts(SERVER, step));
-        for (Experiment experiment : List.of(SPARSE.localSteps(2), attacked, defended))
-            assertEquals(List.of(), doubts(experiment, (X, round) -> X.add(
-                            sinceLastExchange(round).mix(X.add(1)))
-                    .div(2)));
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aForkThatAddsAnAttackEqualsTheScheduledOneAlsoIfTheAlgorithmTrainsAfterItMixes(boolean alsoBefore) {
@@ -202,23 +168,6 @@ class MessageReferenceTest {
                 Run begun = honest.run(3);
                 Run fork = begun.fork(e -> e.attack(1, flip)).run(3)) {
             assertArrayEquals(scheduled.models(), fork.models());
-        }
-    }
-
-    /** The models and all steps lie on one line, and the steps shrink to the models' rounding. */
-    @Test
-    void anUndeclaredUpdateStaysOneAtTheOptimum() {
-        double[] ones = {1, 1, 1}, optimum = {3, 1, -2};
-        Experiment experiment = Experiment.federated(4, 4)
-                .task(Quadratic.of(
-                        new double[][] {ones, ones, ones, ones}, new double[][] {optimum, optimum, optimum, optimum}))
-                .attack(1, new SignFlip().onUpdates())
-                .algorithm(new StepAlgorithm((X, round) -> X.abs().sum().getDouble() == 0
-                        ? X.add(X.getManager().create(optimum).mul(0.9))
-                        : X.add(round.mix(X.sub(round.gradients(X).mul(0.3)).sub(X)))));
-        try (Run run = experiment.run(100)) {
-            for (int t = 100; t < 300; t++)
-                assertArrayEquals(optimum, run.run(1).models()[3], 1e-6, "round " + t);
         }
     }
 }

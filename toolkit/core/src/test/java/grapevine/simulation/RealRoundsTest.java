@@ -20,6 +20,7 @@ import grapevine.consensus.CentredClipping;
 import grapevine.consensus.WeightedMean;
 import grapevine.core.Local;
 import grapevine.core.Measurement;
+import grapevine.core.MessageKind;
 import grapevine.core.Metric;
 import grapevine.data.Digits;
 import grapevine.data.SizeRatio;
@@ -192,9 +193,9 @@ class RealRoundsTest {
                 NDArray G = round.gradients(X).add(X.mul(lambda));
                 return X.sub((orDefend
                                 ? round.messages()
-                                        .mixOrDefend(new NDList(G), new WeightedMean())
+                                        .mixOrDefend(new NDList(G), new WeightedMean(), MessageKind.SHARES)
                                         .head()
-                                : round.mix(G))
+                                : round.messages().mix(G, MessageKind.SHARES))
                         .mul(0.1));
             }));
             assertArrayEquals(models(ridge, 3)[0], models(ridge.consensus(new CentredClipping(3)), 3)[0], 1e-6);

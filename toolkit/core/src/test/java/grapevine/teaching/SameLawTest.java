@@ -56,14 +56,14 @@ class SameLawTest {
                     for (int j : me.neighbors())
                         me.sendTo(j, "model", me.model().weights());
             });
-            all.clients(me -> {
-                boolean sent = !oneByOne || !me.neighbors().isEmpty();
-                if (sent) me.model().set(me.inbox("model").weightedMean());
-            });
+            all.clients(me -> me.model()
+                    .set(
+                            oneByOne
+                                    ? me.inbox("model").weightedMean(me.model().weights())
+                                    : me.inbox("model").weightedMean()));
         }
     }
 
-    /** From docs/how-to/own-messages.md. */
     record Served(double learningRate) implements ClientAlgorithm {
         @Override
         public void round(Federation all) {
@@ -76,6 +76,7 @@ class SameLawTest {
         }
     }
 
+    /** From docs/how-to/own-messages.md. */
     record ByUpdate(double learningRate) implements ClientAlgorithm {
         @Override
         public void round(Federation all) {
@@ -85,11 +86,10 @@ class SameLawTest {
                 me.model().train(learningRate);
                 me.sendToServer("update", me.model().weights().sub(start)).as(MessageKind.SHARES);
             });
-            all.server(server -> {
-                if (server.inbox("update").isEmpty()) return;
-                server.model()
-                        .set(server.model().weights().add(server.inbox("update").weightedMean()));
-            });
+            all.server(server -> server.model()
+                    .set(server.inbox("update")
+                            .weightedMean()
+                            .add(server.model().weights())));
         }
     }
 
@@ -120,7 +120,6 @@ class SameLawTest {
         return Stream.of(
                 Arguments.of(new AsMatrix(RATE), new GossipSgd(RATE)),
                 Arguments.of(new PerClient(RATE, false), new GossipSgd(RATE)),
-                Arguments.of(new Served(RATE), new FedAvg(RATE)),
                 Arguments.of(new ByUpdate(RATE), new FedAvg(RATE)),
                 Arguments.of(new Tracking(RATE), new GradientTracking(RATE)));
     }
@@ -137,6 +136,18 @@ class SameLawTest {
     void aLoopOverTheNeighboursIsSendToNeighborsOnEveryGraph() {
         Findings findings = Laws.same(new PerClient(RATE, true), new PerClient(RATE, false));
         assertEquals(List.of("federated(8, 8)"), List.copyOf(findings.broken().keySet()), findings::toString);
+    }
+
+    /** A mean of models from different rounds is not FedBuff. */
+    @Test
+    void uploadingModelsIsFedAvgExceptWithABuffer() {
+        Findings findings = Laws.same(new Served(RATE), new FedAvg(RATE));
+        assertEquals(
+                List.of(true),
+                findings.broken().keySet().stream()
+                        .map(calls -> calls.contains("buffer(2)"))
+                        .toList(),
+                findings::toString);
     }
 
     /** FedAvg with a mistake: one local step whatever the experiment says, or a message too many. */

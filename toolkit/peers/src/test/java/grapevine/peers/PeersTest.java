@@ -254,8 +254,7 @@ class PeersTest {
                         BOWLS.gossipUntil(0.1), "a fixed number of exchanges",
                         BOWLS.checkpointEvery(5, Path.of("never.run")), "to keep their own checkpoints",
                         DIGITS.centralized(), "several clients, got centralized()",
-                        DIGITS.data(new Digits(303, 100, 0)).trainWith(new ClassWeights()),
-                                "class weights that each knows",
+                        
                         DIGITS.model(() -> Models.softmax(10)),
                                 "experiments of records, which can be sent, got a lambda")
                 .forEach((experiment, needed) -> {

@@ -70,7 +70,9 @@ public record SavedNetwork(
         /** It counts the bytes of the messages on which a receiver's copy builds. */
         BACKLOG,
         /** It is a dropped share, which arrives with the next message over its link. */
-        DROPPED;
+        DROPPED,
+        /** It is the phase whose faults a message has. */
+        PHASE;
 
         /** Whether the clients or their server keep it, and not the network. */
         public boolean ofClients() {

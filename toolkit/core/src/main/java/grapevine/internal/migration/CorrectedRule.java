@@ -213,7 +213,7 @@ enum CorrectedRule {
     /**
      * A rule, and how to recognise the files that followed it.
      *
-     * @param correctedIn the first revision without the rule, which may still await its release
+     * @param correctedIn the first revision without the rule, which is at most {@link Corrections#RULES}
      * @param oldSwitch by which later releases up to 0.8.0 kept it
      */
     CorrectedRule(int correctedIn, String oldSwitch, String effect, Predicate<Setup> concerns) {
@@ -226,8 +226,7 @@ enum CorrectedRule {
     /** Whether the experiments of an upgraded file followed this rule. */
     boolean heldIn(JsonObject file) {
         if (this == RELAYS_AS_ROWS && Migrations.revision(file) >= 4) return false; // 0.6.0 only read them so
-        return Migrations.writer(file) < Math.min(correctedIn, Corrections.REVISION)
-                || OldSwitches.had(file, oldSwitch);
+        return Migrations.writer(file) < correctedIn || OldSwitches.had(file, oldSwitch);
     }
 
     private static boolean is(Setup setup, Class<?>... algorithms) {

@@ -74,7 +74,7 @@ import java.util.stream.Stream;
  * @param corruption what is done to the training images of some clients; null: nothing
  * @param model null: the default for the data
  * @param startFrom null: a random initial model
- * @param localStatistics whether {@code localStatistics()} was called; clients have their own statistics either way
+ * @param localStatistics whether a server's clients keep their own statistics of batch normalisation
  * @param validation the share of the training examples that no client trains on; 0: none
  * @param pyTorchInitialisation whether layers start as in PyTorch
  * @param shift how examples differ by client and round; null: not at all

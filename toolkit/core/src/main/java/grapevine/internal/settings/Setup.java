@@ -24,6 +24,7 @@ import grapevine.core.internal.Contexts;
 import grapevine.core.internal.MixedArchitectures;
 import grapevine.core.internal.TooFewRowsException;
 import grapevine.core.internal.messages.SendsNothing;
+import grapevine.core.internal.networks.NetworkTask;
 import grapevine.data.HeldOut;
 import grapevine.data.IndexPartition;
 import grapevine.data.Source;
@@ -569,6 +570,9 @@ public record Setup(
         metrics.addAll(learning.metrics(streams()));
         metrics.addAll(observation.metric());
         var task = learning.task(topology.clients(), centralized, streams(), runsOn(), attackers());
+        boolean local =
+                algorithm instanceof SendsNothing || (learning instanceof FromData data && data.localStatistics());
+        if (task instanceof NetworkTask network) network.shareStatistics(served() && !local);
         boolean owned = learning instanceof FromData;
         try {
             if (observation.evaluateOn() != null) ((ModelTask) task).drawTestSample(observation.evaluateOn());

@@ -36,7 +36,7 @@ final class ShiftRules {
                     task instanceof Classification || task instanceof Regression,
                     NEEDS + "classification or regression, got " + task);
             require(
-                    !task.statistics().local(),
+                    task.statistics().sent() == 0 && !task.statistics().local(),
                     NEEDS + "a model that estimates no statistics, got batch normalisation; use group normalisation");
         } catch (RuntimeException refused) {
             task.close();

@@ -7,7 +7,10 @@ public final class Corrections {
     /** Stored with results; a file without it has revision 0. Raise it in each release that changes any result. */
     public static final int REVISION = 6;
 
-    /** The name of the revision that wrote a saved run's settings, if an earlier one computed some of its rounds. */
+    /** The revision of today's rules, which awaits its release while it is above {@link #REVISION}. */
+    public static final int RULES = 7;
+
+    /** The name under which runs and pictures hold the {@link #RULES} that wrote their settings. */
     public static final String WRITER = "settingsRevision";
 
     private Corrections() {}

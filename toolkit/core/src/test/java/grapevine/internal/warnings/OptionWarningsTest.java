@@ -21,7 +21,6 @@ import grapevine.algorithms.GradientTracking;
 import grapevine.algorithms.LocalOnly;
 import grapevine.algorithms.Monna;
 import grapevine.algorithms.NonlinearGossip;
-import grapevine.algorithms.ParallelSgd;
 import grapevine.algorithms.PushSum;
 import grapevine.attacks.LabelFlip;
 import grapevine.attacks.Mimic;
@@ -80,15 +79,6 @@ class OptionWarningsTest {
                 RING.algorithm(new NonlinearGossip(1, 0.1)).channel(c -> c.delay(3)),
                 RING.graphs(new RandomEdges(0.1)).channel(c -> c.delay(1))))
             assertEquals(List.of(), said(ordinary), ordinary.toString());
-    }
-
-    @Test
-    void droppedDifferencesGetOneNoteAndNoWarning() {
-        assertEquals(
-                List.of(
-                        "With drop(0.1), compress(new TopK(0.5)) lets clients catch up for free on the messages that they have"
-                                + " missed; on a real network, these would have to be sent again."),
-                said(RING.klAdam().channel(c -> c.drop(0.1).staleness(3).compress(new TopK(0.5)))));
     }
 
     @Test
@@ -162,14 +152,6 @@ class OptionWarningsTest {
                 "MessageKindsTest.Updates is meant to keep the clients' models equal, but that is not guaranteed with localSteps(2).",
                 server.algorithm(new MessageKindsTest.Updates(MessageKind.SHARES))
                         .localSteps(2));
-        assertEquals(
-                List.of(
-                        "MessageKindsTest.Updates does not say what message 1 is relative to, which matters for the centre of"
-                                + " the defence. By its numbers, it was taken as it is, like an update. If it is a model,"
-                                + " declare messages().relativeTo(MessageReference.LAST_EXCHANGE), and otherwise MessageReference.ZERO."),
-                said(server.data(new Showers(40, 20, 0))
-                        .algorithm(new MessageKindsTest.Updates(MessageKind.MODEL))
-                        .consensus(new CentredClipping())));
     }
 
     @Test
@@ -216,22 +198,6 @@ class OptionWarningsTest {
                             e -> e.availability(a -> a.crash(5, 1).split(10, 12, 2)))
                     .close());
         }
-    }
-
-    @Test
-    void anAttackOnModelsHereAndUpdatesThereWarnsOnce() {
-        Experiment server =
-                RING.topology(Topology.federated(4, 4)).algorithm(new FedAvg()).attack(1, new SignFlip());
-        String unfair =
-                "new SignFlip() forges the models of FedAvg but the updates of FedNova, so their results do not compare; new SignFlip().onUpdates() forges updates in both.";
-        warnsOnce(unfair, () -> server.compare(new FedAvg(), new FedNova(), new ParallelSgd())
-                .run(1)
-                .close());
-        warnsOnce(unfair, () -> Sweep.of(server)
-                .algorithm("models", e -> e)
-                .algorithm("updates", e -> e.algorithm(new FedNova()))
-                .seeds(0, 1)
-                .run(1));
     }
 
     @Test

@@ -118,14 +118,10 @@ class TextbookWarningsTest {
                         "not guaranteed with consensus(",
                         COMPLETE.algorithm(new PrecisionWeightedAdam()).consensus(new CoordinateMedian())),
                 Arguments.of("not guaranteed with drop(0.1)", TRACKING.channel(c -> c.drop(0.1))),
-                Arguments.of("real clients would have to estimate it", PUSH_SUM.channel(c -> c.drop(0.1))),
                 Arguments.of("not guaranteed with crash(30, 3)", TRACKING.availability(a -> a.crash(30, 3))),
                 Arguments.of(
                         "not guaranteed with drop(0.1)",
                         RING.algorithm(new D2(0.05)).channel(c -> c.drop(0.1))),
-                Arguments.of(
-                        "is meant to find the mean",
-                        PUSH_SUM.channel(c -> c.drop(0.1)).task(MEAN)),
                 Arguments.of(
                         "is meant to find the mean",
                         RING.channel(c -> c.drop(0.1)).task(MEAN)),

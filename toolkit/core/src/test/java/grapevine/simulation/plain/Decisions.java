@@ -13,43 +13,60 @@ import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
- * The random decisions of one round, which are all that the plain simulator takes from the product.
+ * The random decisions of one phase of a round, which are all that the plain simulator takes from the product.
  *
  * @param dropped links, each a sender and a receiver
  */
 record Decisions(
-        List<Integer> present, List<Integer> attackers, Set<List<Integer>> dropped, Set<List<Integer>> overtaken) {
+        List<Integer> present,
+        List<Integer> dropouts,
+        List<Integer> attackers,
+        Set<List<Integer>> dropped,
+        Set<List<Integer>> overtaken) {
 
     /** A client's clock rings, and it picks a neighbour. */
     record Ring(double time, int client, int neighbor, boolean bothPresent) {}
 
-    static Decisions ofRound(Scenario s, int t) {
+    static Decisions ofRound(Scenario s, int t, int phase) {
         RandomStreams streams = new RandomStreams(s.seed());
-        IntStream drawn = s.served()
-                ? IntStream.of(new Participants()
+        int[] drawn = s.served()
+                ? new Participants()
                         .at(t, Topology.federated(s.clients(), s.participants()), streams.of("graph", t, 0))
-                        .participating())
-                : IntStream.range(0, s.clients());
-        Decisions made = among(s, drawn.filter(i -> there(s, i, t)).boxed().toList());
-        RandomGenerator drops = streams.of("loss", t, 0);
+                        .participating()
+                : IntStream.range(0, s.clients()).toArray();
+        Decisions made =
+                among(s, IntStream.of(drawn).filter(i -> there(s, i, t)).boxed().toList());
+        if (s.served()) IntStream.of(drawn).filter(i -> !there(s, i, t)).forEach(made.dropouts::add);
+        long[] path = phase == 0 ? new long[] {t, 0} : new long[] {t, 0, phase};
+        RandomGenerator drops = streams.of("loss", path);
         for (int to : made.present)
             if (s.served()) {
                 if (drops.nextDouble() < s.drop()) made.dropped.add(List.of(to, Network.SERVER));
             } else
                 for (int from : made.present)
                     if (s.linked(from, to))
-                        made.draw(s, List.of(from, to), drops, streams.of("reordering", t, 0, to, from));
+                        made.draw(s, List.of(from, to), drops, streams.of("reordering", with(path, to, from)));
         return made;
     }
 
-    static Decisions ofExchange(Scenario s, int number, List<Integer> pair) {
+    private static long[] with(long[] path, long... more) {
+        return LongStream.concat(LongStream.of(path), LongStream.of(more)).toArray();
+    }
+
+    static Decisions ofExchange(Scenario s, int number, List<Integer> pair, int phase) {
         RandomStreams streams = new RandomStreams(s.seed());
         Decisions made = among(s, pair);
-        RandomGenerator drops = streams.of("loss", number);
+        long[] path = phase == 0 ? new long[] {number} : new long[] {number, phase};
+        RandomGenerator drops = streams.of("loss", path);
         for (int to = 0; to < 2; to++)
-            made.draw(s, List.of(pair.get(1 - to), pair.get(to)), drops, streams.of("reordering", number, to, 1 - to));
+            made.draw(
+                    s,
+                    List.of(pair.get(1 - to), pair.get(to)),
+                    drops,
+                    streams.of("reordering", with(path, to, 1 - to)));
         return made;
     }
 
@@ -84,6 +101,6 @@ record Decisions(
                         .among(s.clients(), new RandomStreams(s.seed())).stream()
                                 .boxed()
                                 .toList();
-        return new Decisions(present, attackers, new HashSet<>(), new HashSet<>());
+        return new Decisions(present, new ArrayList<>(), attackers, new HashSet<>(), new HashSet<>());
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** A generated algorithm in phases, as plain data and on the product. The messages of phase p have the name p. */
-public record PhasedScript(List<Phase> phases, boolean keepsStateIfDropped) implements ClientAlgorithm {
+public record PhasedScript(List<Phase> phases) implements ClientAlgorithm {
     static final double RATE = 0.1;
 
     /** What the server sends before a phase of the clients, after it has merged the uploads of the one before. */
@@ -59,7 +59,7 @@ public record PhasedScript(List<Phase> phases, boolean keepsStateIfDropped) impl
             phases.add(new Phase(answer, steps));
         }
         phases.get(0).steps.add(0, new Step(Action.TRAIN, 1)); // so that no message is 0
-        return new PhasedScript(phases, random.nextBoolean());
+        return new PhasedScript(phases);
     }
 
     boolean uploadsIn(int phase) {
@@ -91,7 +91,10 @@ public record PhasedScript(List<Phase> phases, boolean keepsStateIfDropped) impl
                         .as(phases.get(phase).answer == Answer.UPDATE ? MessageKind.SHARES : MessageKind.MODEL);
             }
             case PERSONAL -> {
-                for (int i : server.participants()) server.sendTo(i, name, x.div(1 + i));
+                for (int i : server.participants()) {
+                    server.sendTo(i, name, x.div(1 + i));
+                    server.sent(name).as(MessageKind.MODEL);
+                }
             }
         }
     }

@@ -65,6 +65,14 @@ final class PlainAnswers {
         return new Sent(sum(x, 1, q.numbers), q.bytes);
     }
 
+    /** The mean of models moves the clients' copy x, and what is left out comes later. */
+    Sent mean(double[] a, double[] x) {
+        double[] u = sum(sum(a, -1, x), 1, residuals.getOrDefault("mean", new double[a.length]));
+        Sent q = compressed(u);
+        residuals.put("mean", sum(u, -1, q.numbers));
+        return new Sent(sum(x, 1, q.numbers), q.bytes);
+    }
+
     /** The bytes for each of n clients, of which those that are absent get theirs later. */
     int[] withMissed(Object key, Sent sent, int n, List<Integer> present) {
         Map<Integer, Integer> missed = owed.computeIfAbsent(key, first -> new HashMap<>());

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -21,7 +22,11 @@ final class PlainNetwork implements Network {
 
     private record Queued(int sent, int due, boolean overtaken, Arrival arrival) {}
 
-    private record Encoded(Payload payload, int bytes) {}
+    private record Encoded(Payload payload, int bytes) {
+        int full() {
+            return 8 * payload.numbers().length + 4 * payload.tags().length;
+        }
+    }
 
     record Transfer(int from, int to, int bytes) {}
 
@@ -32,6 +37,11 @@ final class PlainNetwork implements Network {
     private final List<Decisions> rounds = new ArrayList<>();
     private final Map<Link, double[]> residuals = new HashMap<>(); // of error feedback
     private final PlainAnswers answers;
+    private final Map<Link, Integer> owed = new HashMap<>(); // the bytes that a receiver lacks
+    private final Map<List<?>, Integer> firstPhases = new HashMap<>();
+    private final Map<Integer, Integer> acknowledged = new TreeMap<>(); // in this round, by client
+    private IntFunction<Decisions> phases;
+    private int phase, lastAnswer;
     private double[][] memory;
     private Decisions now;
     private int t = -1;
@@ -45,11 +55,49 @@ final class PlainNetwork implements Network {
         answers = new PlainAnswers(s.answerBits(), s.answerTopK());
     }
 
-    void begin(Decisions decisions) {
+    void begin(IntFunction<Decisions> decisions) {
         t++;
-        now = decisions;
+        phases = decisions;
+        phase = 0;
+        lastAnswer = -1;
+        now = decisions.apply(0);
         rounds.add(now);
         calls.clear();
+        acknowledged.clear();
+    }
+
+    /** What the server has sent to all participants, it has also sent to those who have left. */
+    List<Transfer> toDropouts() {
+        return calls.stream()
+                .filter(call -> !call.isEmpty()
+                        && call.get(0).from == SERVER
+                        && call.size() == now.present().size())
+                .flatMap(call -> now.dropouts().stream()
+                        .map(i -> new Transfer(
+                                SERVER,
+                                i,
+                                call.stream().mapToInt(Transfer::bytes).min().orElseThrow())))
+                .toList();
+    }
+
+    /** Adds the acknowledgements to the server's last call, or returns them if there is none. */
+    List<Transfer> acknowledge() {
+        if (lastAnswer >= 0 && !acknowledged.isEmpty())
+            calls.get(lastAnswer).forEach(one -> acknowledged.merge(one.to, one.bytes, Integer::sum));
+        List<Transfer> all = acknowledged.entrySet().stream()
+                .map(one -> new Transfer(SERVER, one.getKey(), one.getValue()))
+                .toList();
+        if (lastAnswer < 0 || all.isEmpty()) return all;
+        calls.set(lastAnswer, all);
+        return List.of();
+    }
+
+    /** The message with the bytes of those that its receiver has missed, and with one for an acknowledgement. */
+    private Encoded resent(Link link, Encoded encoded) {
+        if (s.topK() == 0 || encoded.payload.numbers().length == 0) return encoded;
+        int bytes = Math.min(owed.get(link), Math.max(encoded.full(), encoded.bytes)) + (s.drop() > 0 ? 1 : 0);
+        if (!now.dropped().contains(List.of(link.from, link.to))) owed.remove(link);
+        return new Encoded(encoded.payload, bytes);
     }
 
     @Override
@@ -103,7 +151,10 @@ final class PlainNetwork implements Network {
         Encoded encoded = encode(copy, payload, known);
         boolean linked = !neighbors(copy.from, true).isEmpty()
                 || !neighbors(copy.from, false).isEmpty();
-        if (linked || known == null) copies.put(copy, encoded.payload.numbers());
+        if (linked) copies.put(copy, encoded.payload.numbers());
+        for (int to = 0; to < s.clients() && linked && payload.numbers().length > 0; to++)
+            if (copy.to == copy.from || copy.to == to)
+                owed.merge(new Link(copy.name, copy.from, to), encoded.bytes, Integer::sum);
         return encoded;
     }
 
@@ -111,12 +162,12 @@ final class PlainNetwork implements Network {
     private Encoded upload(Call call, int client, Payload payload) {
         Link link = new Link(call.name(), client, SERVER);
         double[] y = payload.numbers(), u = new double[y.length], none = new double[y.length];
-        boolean feedsBack = s.topK() > 0 && y.length > 0 && !now.dropped().contains(List.of(client, SERVER));
+        boolean feedsBack = s.topK() > 0 && y.length > 0;
         double[] kept = residuals.getOrDefault(link, none), e = feedsBack && kept.length == y.length ? kept : none;
         Arrays.setAll(u, k -> y[k] - reference(call, client, k) + e[k]);
         Encoded q = encode(link, new Payload(u, payload.tags()), none);
         double[] sent = q.payload.numbers();
-        if (feedsBack)
+        if (feedsBack && !now.dropped().contains(List.of(client, SERVER)))
             residuals.put(
                     link,
                     IntStream.range(0, y.length)
@@ -135,18 +186,6 @@ final class PlainNetwork implements Network {
                 .toArray();
         PlainAnswers.Sent sent = s.script().declared() ? answers.update(link, a, x) : answers.model(link, a, null);
         return new Encoded(new Payload(sent.numbers(), payload.tags()), sent.bytes() + 4 * payload.tags().length);
-    }
-
-    /** A relayed message has its copy by position: one for each possible link, or in pairs one for all partners. */
-    private List<Arrival> relay(Call call, BiFunction<Integer, Integer, Payload> message) {
-        for (int from : computing())
-            for (int to : computing()) {
-                Payload payload = s.linked(from, to) ? message.apply(from, to) : null;
-                if (payload == null) continue;
-                Encoded encoded = encodeFor(new Link(call.name(), from, s.asynchronous() ? from : to), payload);
-                if (open(t, from, to)) post(call, from, to, encoded);
-            }
-        return deliver(call);
     }
 
     @Override
@@ -178,11 +217,16 @@ final class PlainNetwork implements Network {
     /** Replaces the rows by their compressed copies, and returns what arrives. */
     private List<Arrival> broadcast(Call call, double[][] outgoing) {
         if (local) return List.of();
+        int own = phase++;
+        if (s.staleness() > 0 || s.reorder() > 0)
+            own = firstPhases.merge(
+                    List.of(call.name(), s.asynchronous() ? now.present() : ""), own, (first, any) -> first);
+        now = phases.apply(own);
         calls.add(new ArrayList<>());
         for (int i : computing()) {
             Encoded encoded = encodeFor(new Link(call.name(), i, i), new Payload(outgoing[i], new int[0]));
             outgoing[i] = encoded.payload.numbers();
-            for (int j : neighbors(i, true)) post(call, i, j, encoded);
+            for (int j : neighbors(i, true)) post(call, i, j, resent(new Link(call.name(), i, j), encoded));
         }
         if (call.is(Trait.SHARES) || s.asynchronous()) return deliver(call);
         List<Integer> sent = broadcasts.computeIfAbsent(call.name(), name -> new ArrayList<>());
@@ -203,29 +247,71 @@ final class PlainNetwork implements Network {
     public List<Arrival> send(
             Call call, IntFunction<List<Integer>> choice, BiFunction<Integer, Integer, Payload> message) {
         if (local) return List.of();
+        IntFunction<List<Integer>> receivers = call.way() == Way.PULL
+                ? requested(call, choice)
+                : call.way() == Way.CHOSEN ? choice : i -> s.served() ? List.of(SERVER) : neighbors(i, true);
+        boolean inward = call.way() == Way.FROM_SERVER;
+        if (inward) lastAnswer = calls.size();
+        else now = phases.apply(phase++);
         calls.add(new ArrayList<>());
-        if (call.way() == Way.RELAY) return relay(call, message);
-        boolean inward = call.way() == Way.PULL || call.way() == Way.FROM_SERVER;
-        boolean chosen = call.way() == Way.PULL || call.way() == Way.CHOSEN;
+        Map<List<Integer>, double[][]> sent = new HashMap<>(); // before and after compression
         for (int i : now.present())
-            for (int j : s.served() ? List.of(SERVER) : chosen ? choice.apply(i) : neighbors(i, true)) {
+            for (int j : receivers.apply(i)) {
                 int from = inward ? j : i, to = inward ? i : j;
                 Payload payload = message.apply(from, to);
                 if (payload == null) continue;
                 Link link = new Link(call.name(), from, to);
-                post(
-                        call,
-                        from,
-                        to,
-                        to == SERVER
-                                ? upload(call, from, payload)
-                                : from == SERVER ? answer(call, link, payload) : encodeFor(link, payload));
+                Encoded encoded = to == SERVER
+                        ? upload(call, from, payload)
+                        : from == SERVER ? answer(call, link, payload) : resent(link, encodeFor(link, payload));
+                sent.put(List.of(from, to), new double[][] {payload.numbers(), encoded.payload.numbers()});
+                post(call, from, to, encoded);
             }
         List<Arrival> all = deliver(call);
-        if (call.way() != Way.TO_SERVER) return all;
+        if (call.way() != Way.TO_SERVER)
+            return all.stream()
+                    .map(m -> stepped(call, m, sent.get(List.of(m.receiver(), m.sender()))))
+                    .toList();
+        if (s.topK() > 0 && s.drop() > 0 && sent.values().stream().anyMatch(one -> one[0].length > 0))
+            sent.keySet().forEach(link -> acknowledged.merge(link.get(0), 1, Integer::sum));
         return all.stream()
                 .map(m -> new Arrival(m.sender(), SERVER, m.payload(), 1.0 / all.size()))
                 .toList();
+    }
+
+    /** A request takes one byte and a phase of its own. The result has those whom each client answers. */
+    private IntFunction<List<Integer>> requested(Call pull, IntFunction<List<Integer>> choice) {
+        Call request = new Call("request " + pull.name(), Way.CHOSEN, List.of());
+        now = phases.apply(phase++);
+        calls.add(new ArrayList<>());
+        for (int i : now.present())
+            for (int j : choice.apply(i)) post(request, i, j, new Encoded(new Payload(new double[0], new int[0]), 1));
+        List<Arrival> asked = deliver(request);
+        return i -> asked.stream()
+                .filter(m -> m.receiver() == i && open(t, i, m.sender()))
+                .map(Arrival::sender)
+                .toList();
+    }
+
+    /** A declared model takes CHOCO's step if its receiver has sent one of the same size back. */
+    private Arrival stepped(Call call, Arrival m, double[][] back) {
+        double[] a = m.payload().numbers();
+        boolean model =
+                (call.is(Trait.TAGGED) || (call.is(Trait.RELATIVE) && a.length == Script.WIDTH && !s.separable()))
+                        && !call.is(Trait.SHARES)
+                        && call.way() != Way.RELAY
+                        && !s.served();
+        if (!model || s.bits() + s.topK() == 0 || back == null || back[0].length != a.length) return m;
+        double gamma = s.topK() > 0 ? s.topK() : 1;
+        return new Arrival(
+                m.sender(),
+                m.receiver(),
+                new Payload(
+                        IntStream.range(0, a.length)
+                                .mapToDouble(k -> back[0][k] + gamma * (a[k] - back[1][k]))
+                                .toArray(),
+                        m.payload().tags()),
+                m.weight());
     }
 
     private Encoded encode(Link link, Payload payload, double[] known) {

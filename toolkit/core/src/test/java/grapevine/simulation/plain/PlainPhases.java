@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -36,7 +37,13 @@ final class PlainPhases {
     private final Map<Integer, List<Event>> events = new HashMap<>();
     private final Map<Integer, double[][]> fromClients = new HashMap<>(), fromServer = new HashMap<>(); // by phase
     private final Map<Integer, Integer> callOf = new HashMap<>(); // of the inbox with a phase's name
-    private List<Integer> present;
+    private final Map<List<Integer>, double[]> lastUploads = new HashMap<>(); // by phase and client
+    private List<Integer> present, dropouts, arriving;
+    private Sent prepared; // the next message with the server's model, with which clients were tested
+    private double[] residual = new double[D]; // the server's model minus the clients' copy
+    private boolean known; // whether the server has the weights from which the clients began
+    private int acknowledgements, lastAnswer;
+    private int[] lastSizes;
     private double[] x = new double[D];
     double[][] models;
     double time;
@@ -55,16 +62,18 @@ final class PlainPhases {
     }
 
     void round(int t) {
-        Decisions now = Decisions.ofRound(s, t);
+        Decisions now = Decisions.ofRound(s, t, 0);
         present = now.present();
+        dropouts = now.dropouts();
         if (present.isEmpty()) {
             time += s.timed() ? 0 : 1;
             return;
         }
-        List<Integer> arriving = present.stream()
-                .filter(i -> !now.dropped().contains(List.of(i, Network.SERVER)))
-                .toList();
         double[][] before = models.clone(), reference = models.clone();
+        known = Arrays.stream(models).allMatch(row -> Arrays.equals(row, models[0]));
+        acknowledgements = 0;
+        lastAnswer = -1;
+        int sending = 0;
         double[] shared = null, received = null;
         calls.clear();
         present.forEach(i -> events.put(i, new ArrayList<>()));
@@ -74,18 +83,77 @@ final class PlainPhases {
             if (answer != Answer.NONE) answer(answer, p);
             if (answer == Answer.SHARED_MODEL) {
                 shared = x;
+                known = true;
                 received = fromServer.get(p)[present.get(0)];
                 for (int i : present) {
                     models[i] = reference[i] = received;
                     events.get(i).add(new Event(calls.size() - 1, true));
                 }
             }
-            clients(p, reference, arriving);
+            Set<List<Integer>> dropped = Decisions.ofRound(s, t, sending).dropped();
+            if (script.phases().get(p).steps().stream()
+                    .anyMatch(step -> step.action() == Action.UPLOAD || step.action() == Action.TO_NEIGHBOURS))
+                arriving = present.stream()
+                        .filter(i -> !dropped.contains(List.of(i, Network.SERVER)))
+                        .toList();
+            if (clients(p, reference)) sending++;
         }
-        for (int i : present) if (!arriving.contains(i) && !script.keepsStateIfDropped()) models[i] = before[i];
-        if (shared != null) Arrays.fill(models, Arrays.equals(shared, x) ? received : x);
-        if (s.served() && callOf.containsKey(-1) && !arriving.isEmpty()) Arrays.fill(models, models[arriving.get(0)]);
+        if (shared != null && !Arrays.equals(shared, x)) received = (prepared = model()).numbers();
+        if (shared != null) Arrays.fill(models, received);
+        if (s.served() && callOf.containsKey(-1))
+            Arrays.fill(models, arriving.isEmpty() ? before[0] : models[arriving.get(0)]);
+        if (acknowledgements > 0 && s.drop() > 0 && s.bits() > 0) acknowledge();
         clock();
+    }
+
+    private Sent model() {
+        Sent sent = answers.model("model", x, new double[D]);
+        residual = sum(x, -1, sent.numbers());
+        return sent;
+    }
+
+    /** A prepared message is the next one, unless the server has changed its model since. */
+    private Sent nextModel(int phase) {
+        Sent waiting = prepared;
+        prepared = null;
+        if (waiting != null && phase == 0) return waiting;
+        if (waiting != null) answers.withMissed("model", waiting, n, List.of());
+        return model();
+    }
+
+    /** They travel with the server's last message, or else after everything. */
+    private void acknowledge() {
+        int[] sizes = new int[n];
+        Arrays.setAll(sizes, i -> acknowledgements + (lastAnswer < 0 ? 0 : lastSizes[i]));
+        if (lastAnswer < 0) {
+            present.forEach(i -> events.get(i).add(new Event(calls.size(), false)));
+            calls.add(direct(sizes));
+            return;
+        }
+        messages -= present.size();
+        bytes -= present.stream().mapToInt(i -> lastSizes[i]).sum();
+        calls.set(lastAnswer, direct(sizes));
+    }
+
+    private void answered(int[] sizes) {
+        if (!ring) {
+            lastAnswer = calls.size();
+            lastSizes = sizes;
+            messages += dropouts.size();
+            bytes += (long) dropouts.size()
+                    * present.stream().mapToInt(i -> sizes[i]).min().orElseThrow();
+        }
+        withServer(sizes);
+    }
+
+    private Sent upload(int phase, int i, double[] y, double[] reference) {
+        if (!script.uploadsIn(phase)) return uploads.update(i, y, reference);
+        if (known) return uploads.update(i, sum(y, 1, residual), sum(reference, 1, residual));
+        double[] last = lastUploads.get(List.of(phase, i));
+        Sent sent = last == null ? new Sent(y, FULL) : uploads.update(i, y, last);
+        if (arriving.contains(i)) lastUploads.put(List.of(phase, i), sent.numbers());
+        if (i == present.get(0)) acknowledgements++;
+        return sent;
     }
 
     private void answer(Answer answer, int phase) {
@@ -105,19 +173,18 @@ final class PlainPhases {
             Object key = answer == Answer.SHARED_MODEL || answer == Answer.WEIGHTS ? "model" : phase;
             Sent sent = answer == Answer.UPDATE
                     ? answers.update(key, half, new double[D])
-                    : answer == Answer.OTHER_MODEL
-                            ? answers.model(key, half, null)
-                            : answers.model(key, x, new double[D]);
+                    : answer == Answer.OTHER_MODEL ? answers.model(key, half, null) : nextModel(phase);
             Arrays.fill(rows, sent.numbers());
             if (answer == Answer.UPDATE) Arrays.fill(sizes, sent.bytes());
             else sizes = answers.withMissed(key, sent, n, present);
         }
         fromServer.put(phase, rows);
         callOf.put(phase, calls.size());
-        withServer(sizes);
+        answered(sizes);
     }
 
-    private void clients(int phase, double[][] reference, List<Integer> arriving) {
+    /** Returns whether they have sent anything. */
+    private boolean clients(int phase, double[][] reference) {
         double[][] sent = new double[n][];
         int[] sizes = new int[n];
         for (int i : present)
@@ -128,7 +195,7 @@ final class PlainPhases {
                 switch (step.action()) {
                     case TRAIN -> train(i, step.number() + i % 2);
                     case UPLOAD, TO_NEIGHBOURS -> {
-                        Sent message = uploads.update(i, y, reference[i]);
+                        Sent message = upload(phase, i, y, reference[i]);
                         sent[i] = message.numbers();
                         sizes[i] = message.bytes();
                         events.get(i).add(new Event(calls.size(), false));
@@ -144,13 +211,14 @@ final class PlainPhases {
                     }
                 }
             }
-        if (sent[present.get(0)] == null) return;
+        if (sent[present.get(0)] == null) return false;
         fromClients.put(phase, sent);
         if (s.served()) withServer(sizes);
-        if (script.uploadsIn(phase)) return;
+        if (script.uploadsIn(phase)) return true;
         callOf.put(phase, calls.size());
         if (s.served()) meanOfServer(phase, sent, reference[present.get(0)], arriving);
         else betweenClients(phase, sent);
+        return true;
     }
 
     private void train(int i, int steps) {
@@ -167,12 +235,12 @@ final class PlainPhases {
     private void meanOfServer(int phase, double[][] sent, double[] start, List<Integer> arriving) {
         Sent mean = arriving.isEmpty()
                 ? new Sent(start, answers.compressed(start).bytes())
-                : answers.update("mean", mean(sent, arriving), start);
+                : answers.mean(mean(sent, arriving), start);
         double[][] rows = new double[n][];
         Arrays.fill(rows, mean.numbers());
         fromServer.put(phase, rows);
         callOf.put(-1, 0);
-        withServer(answers.withMissed("mean", mean, n, present));
+        answered(answers.withMissed("mean", mean, n, present));
     }
 
     /** Each client that is there has the weight 1 / n, and the rest is the receiver's own. */
@@ -196,9 +264,13 @@ final class PlainPhases {
             inRing(present.stream().mapToInt(i -> sizes[i]).max().orElseThrow(), present.size(), 1);
             return;
         }
+        calls.add(direct(sizes));
+    }
+
+    private Call direct(int[] sizes) {
         double[] own = new double[n];
         for (int i : present) send(own, i, i, sizes[i], 0.5);
-        calls.add(new Call(max(own), own));
+        return new Call(max(own), own);
     }
 
     /** Each piece starts at its own client, and moves on by one in each step. The last pieces have the odd bytes. */

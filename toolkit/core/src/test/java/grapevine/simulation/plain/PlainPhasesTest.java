@@ -44,11 +44,9 @@ class PlainPhasesTest {
 
     @Test
     void theCompressedMeanOfAServerAgreesInBothForms() {
-        PhasedScript script = new PhasedScript(
-                List.of(
-                        new Phase(Answer.NONE, List.of(new Step(Action.TRAIN, 1), new Step(Action.TO_NEIGHBOURS, 0))),
-                        new Phase(Answer.NONE, List.of(new Step(Action.READ_MEAN, 0)))),
-                false);
+        PhasedScript script = new PhasedScript(List.of(
+                new Phase(Answer.NONE, List.of(new Step(Action.TRAIN, 1), new Step(Action.TO_NEIGHBOURS, 0))),
+                new Phase(Answer.NONE, List.of(new Step(Action.READ_MEAN, 0)))));
         forSeeds(
                 TestSize.LONG ? 300 : 15,
                 seed -> { // with seed 14, all clients miss the first round

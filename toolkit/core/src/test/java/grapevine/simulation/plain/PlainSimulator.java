@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -49,11 +50,13 @@ final class PlainSimulator {
     /** The outcomes after 0, 1, ... rounds. */
     List<Outcome> run(int rounds) {
         List<Outcome> outcomes = new ArrayList<>(
-                List.of(new Outcome(Decisions.ofRound(s, 0).attackers(), 0, 0, 0, copy(X), copy(M), copy(loads))));
+                List.of(new Outcome(Decisions.ofRound(s, 0, 0).attackers(), 0, 0, 0, copy(X), copy(M), copy(loads))));
         List<Integer> all = IntStream.range(0, s.clients()).boxed().toList();
         double time = 0;
         if (s.asynchronous()) exchanges(rounds);
-        else for (int t = 0; t < rounds; t++) time = round(Decisions.ofRound(s, t), all, time);
+        else
+            for (int t = 0; t < rounds; t++)
+                time = round(phase -> Decisions.ofRound(s, events.size(), phase), all, time);
         for (Event event : events.subList(0, rounds)) {
             Outcome last = outcomes.get(outcomes.size() - 1);
             long bytes = event.sent.stream().mapToLong(Transfer::bytes).sum();
@@ -89,15 +92,16 @@ final class PlainSimulator {
                     Stream.of(ring.client(), ring.neighbor()).sorted().toList();
             if (!ring.bothPresent() || pair.stream().anyMatch(i -> busyUntil[i] > ring.time())) continue;
             network.initiator = ring.client();
-            double end = round(Decisions.ofExchange(s, events.size(), pair), pair, ring.time());
+            double end = round(phase -> Decisions.ofExchange(s, events.size(), pair, phase), pair, ring.time());
             for (int i : pair) busyUntil[i] = end;
         }
         events.sort(Comparator.comparingDouble(Event::end));
     }
 
     /** Returns the time at which the round ends. */
-    private double round(Decisions now, List<Integer> clients, double begin) {
-        network.begin(now);
+    private double round(IntFunction<Decisions> phases, List<Integer> clients, double begin) {
+        Decisions now = phases.apply(0);
+        network.begin(phases);
         double[][] Y = copy(X), N = copy(M);
         network.gradients = 0;
         for (int step = 1; step <= s.localSteps(); step++) {
@@ -105,13 +109,19 @@ final class PlainSimulator {
             int t = s.asynchronous() ? Script.digest(Y[clients.get(0)]) : events.size();
             s.script().step(network, t, clients, Y, N, server);
         }
-        List<Transfer> sent = network.calls.stream().flatMap(List::stream).toList();
+        List<Transfer> wasted = network.toDropouts(), acknowledgements = network.acknowledge();
+        List<Transfer> sent = Stream.concat(network.calls.stream(), Stream.of(wasted, acknowledgements))
+                .flatMap(List::stream)
+                .toList();
+        for (Transfer one : wasted) {
+            loads[one.to()][RECEIVED]++;
+            loads[one.to()][RECEIVED + 1] += one.bytes();
+        }
         double duration = 0;
         double[] busy = Arrays.stream(loads).mapToDouble(load -> load[BUSY]).toArray();
         for (int i : s.served() ? clients : now.present()) X[i] = Y[i];
         for (int i : now.present()) {
-            if (!now.dropped().contains(List.of(i, SERVER)) || sent.stream().noneMatch(one -> one.from() == i))
-                M[i] = N[i];
+            M[i] = N[i];
             double computing = Math.max(s.localSteps(), network.gradients) * Scenario.duration(s.compute(), i);
             loads[i][BUSY] += computing;
             duration = Math.max(duration, computing);
@@ -128,6 +138,7 @@ final class PlainSimulator {
                 loads[i][BUSY] -= Math.min(last, loads[i][BUSY] - computed[i]);
             }
         }
+        duration += count(acknowledgements);
         if (s.served() && s.bandwidth() > 0) // no client waits for another
         duration = clients.stream()
                 .mapToDouble(i -> loads[i][BUSY] - busy[i])

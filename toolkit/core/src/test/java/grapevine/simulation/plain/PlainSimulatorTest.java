@@ -84,7 +84,7 @@ class PlainSimulatorTest {
     }
 
     @Test
-    void aClientThatUploadsNothingHasNothingDropped() {
+    void aDroppedUploadUndoesNothing() {
         Scenario silent =
                 onFour(new Call("a", Way.FROM_SERVER, List.of()), new Call("a", Way.TO_SERVER, List.of(Trait.SILENT)));
         check(with(with(silent, "participants", 4), "drop", 0.4), "Java");

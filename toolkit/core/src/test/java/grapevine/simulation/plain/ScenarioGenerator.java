@@ -21,16 +21,21 @@ final class ScenarioGenerator {
         asynchronous = seed % 5 == 4;
     }
 
-    /** Where references matter, the calls declare them, since the plain simulator guesses nothing. */
+    /** The calls declare their references wherever an option needs them. */
     Scenario scenario() {
         int n = random.nextInt(3, 7);
         Topology graph = graph(n);
         int bits = (int) maybe(random.nextInt(2, 9));
         double topK = bits > 0 ? 0 : maybe(0.375);
         int attackers = (int) maybe(random.nextInt(1, 3));
-        boolean onUpdates = attackers > 0 && random.nextBoolean();
-        boolean declared = onUpdates || (served && bits + topK > 0) || random.nextBoolean();
-        List<Call> calls = served ? serverCalls() : graphCalls();
+        boolean onUpdates = attackers > 0 && (served || random.nextBoolean());
+        int staleness = served || asynchronous ? 0 : (int) maybe(random.nextInt(1, 4)),
+                answerBits = served && seed % 4 == 0 ? 5 : 0;
+        double reorder = served ? 0 : maybe(0.3), answerTopK = served && seed % 2 == 1 ? 0.375 : 0;
+        boolean declared =
+                attackers + bits + topK + staleness + reorder + answerBits + answerTopK > 0 || random.nextBoolean();
+        List<Call> calls = served ? serverCalls() : graphCalls(graph.symmetric());
+        if (attackers > 0 && !onUpdates) calls.add(0, new Call("model", Way.MIX, List.of(Trait.RELATIVE)));
         return new Scenario(
                 seed,
                 new Script(
@@ -46,8 +51,8 @@ final class ScenarioGenerator {
                 asynchronous,
                 1 + (int) maybe(random.nextInt(1, 3)),
                 maybe(0.25),
-                served || asynchronous ? 0 : (int) maybe(random.nextInt(1, 4)),
-                served ? 0 : maybe(0.3),
+                staleness,
+                reorder,
                 maybe(0.25),
                 bits,
                 topK,
@@ -56,8 +61,8 @@ final class ScenarioGenerator {
                 maybe(0.1),
                 maybe(0.2),
                 maybe(200),
-                served && seed % 4 == 0 ? 5 : 0,
-                served && seed % 2 == 1 ? 0.375 : 0);
+                answerBits,
+                answerTopK);
     }
 
     private Topology graph(int n) {
@@ -71,10 +76,11 @@ final class ScenarioGenerator {
         };
     }
 
-    private List<Call> graphCalls() {
+    private List<Call> graphCalls(boolean twoWay) {
         List<Call> calls = new ArrayList<>();
         for (int left = random.nextInt(1, 5); left > 0; left--) {
             Way way = List.of(Way.values()).get(random.nextInt(6));
+            if (way == Way.PULL && !twoWay) way = Way.CHOSEN;
             List<Trait> traits =
                     switch (way) {
                         case MIX -> some(Trait.SHARES, Trait.OCCASIONAL, Trait.TRIGGERED, Trait.RELATIVE);

@@ -38,6 +38,9 @@ public interface NetworkTask extends Task {
     /** Chooses the clients whose examples give the statistics of batch normalisation for the mean model or a server's. */
     void poolStatistics(Supplier<IntStream> clients);
 
+    /** Chooses whether all clients use the pooled statistics, which a server sends them. */
+    void shareStatistics(boolean shared);
+
     /** Refuses a task without a network, for the sake of this call. */
     static NetworkTask of(String call, Task task) {
         if (task instanceof NetworkTask network) return network;

@@ -27,6 +27,7 @@ import grapevine.simulation.internal.plan.RunPlan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -115,6 +116,7 @@ final class MessageRouter {
         return delivered.getOrDefault(new Address(name, true), DeliveredMessages.NONE).sent().values().stream()
                 .flatMap(own -> own.values().stream())
                 .findFirst()
+                .filter(one -> one.parts.size() == 1)
                 .flatMap(one -> one.weights.get(0))
                 .filter(of -> of.model() && heldByAll(of.part()))
                 .map(PhaseArrays.WeightsOf::part);
@@ -273,8 +275,10 @@ final class MessageRouter {
                     "call sendToClients");
             byReceiver.values().forEach(one -> one.describe(meanings, MessageMeanings.Use.ANSWER));
             Map<Integer, IntFunction<List<Message>>> own = new HashMap<>();
-            byReceiver.forEach(
-                    (receiver, one) -> own.put(receiver, asReceived(name, answers.encoded(one), participants)));
+            byReceiver.forEach((receiver, one) -> {
+                if (receiver == OutgoingMessage.TO_ALL || Collections.binarySearch(participants, receiver) >= 0)
+                    own.put(receiver, asReceived(name, answers.encoded(one), participants));
+            });
             IntFunction<List<Message>> inbox =
                     client -> own.getOrDefault(client, own.getOrDefault(OutgoingMessage.TO_ALL, none -> List.of()))
                             .apply(client);
@@ -381,8 +385,12 @@ final class MessageRouter {
         return uploadCalls.containsKey(name);
     }
 
-    boolean hasUploads() {
-        return !uploadCalls.isEmpty();
+    /** Whether uploads have reached the server under a name, or were sent only under others. */
+    boolean hasOthersThan(String name) {
+        return wasUploaded(name)
+                ? delivered.get(new Address(name, true)).inbox().apply(Message.SERVER).stream()
+                        .anyMatch(one -> one.weight() > 0)
+                : !uploadCalls.isEmpty();
     }
 
     /**

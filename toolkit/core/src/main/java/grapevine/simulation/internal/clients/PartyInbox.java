@@ -4,7 +4,6 @@ import static grapevine.core.Records.require;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
-import grapevine.channel.Channel;
 import grapevine.core.Inbox;
 import grapevine.core.MessageKind;
 import grapevine.core.Messages.Message;
@@ -159,11 +158,8 @@ record PartyInbox(RoundParty party, String name, DeliveredMessages delivered) im
     @Override
     public NDArray weightedMean(NDArray own) {
         PhaseArrays.given("weightedMean(own)", own);
-        Channel channel = party.plan.channel();
-        if (isMixed()
-                && (channel.delay() > 0 || channel.compress() != null)
-                && delivered.sentBy(party.id).iterator().next().parts.equals(new NDList(own)))
-            return weightedMean(); // whose rules need the client's own message
+        if (isMixed() && delivered.sentBy(party.id).iterator().next().parts.equals(new NDList(own)))
+            return weightedMean();
         return weighsNothing(single())
                 ? own
                 : only(
@@ -181,14 +177,14 @@ record PartyInbox(RoundParty party, String name, DeliveredMessages delivered) im
                         "an earlier phase in which clients can upload",
                         "none in this round",
                         "keep what the next round needs in server.model() or server.memory()");
-            if (all.isEmpty()
-                    && !party.round.router("inbox(name)").wasUploaded(name)
-                    && party.round.router("inbox(name)").hasUploads())
+            if (weighsNothing(all) && party.round.router("inbox(name)").hasOthersThan(name))
                 throw refusal(
                         "a message for a mean",
-                        "none, although clients have sent others",
+                        "none, although others have reached the server",
                         "check the name, call weightedMean(otherwise), or ask isEmpty() first");
-            if (weighsNothing(all)) throw new NothingArrivedException(name);
+            if (weighsNothing(all))
+                return new NDList(
+                        ((RoundServer) party).meanOfNothing(name).orElseThrow(() -> new NothingArrivedException(name)));
             return mean(all, Optional.empty());
         }
         if (!all.isEmpty() && all.get(0).sender() == Message.SERVER)

@@ -40,6 +40,7 @@ final class RoundServer extends RoundParty implements Server {
     private final List<Compressed> compressed = new ArrayList<>(); // in this round
     final FrozenUpdates frozenUpdates = new FrozenUpdates(this, outbox);
     boolean answered;
+    private boolean answersAgain; // with the model that it had
     private boolean sharedLate; // after the clients' first phase
 
     private record Compressed(SharedWeights exact, SharedWeights arrived) {}
@@ -80,15 +81,12 @@ final class RoundServer extends RoundParty implements Server {
     public void shareModel(String... parts) {
         outsideLoss("shareModel(parts)");
         round.router("shareModel(parts)");
-        modelState();
+        NDArray model = modelState().weights();
         boolean whole = parts != null && parts.length == 0;
         if (!whole && round.run().localColumns.any())
             throw plan.localLayersRefusal("shares its whole model", "chooses parts itself", false);
-        share(whole ? round.run().sharedPart() : round.run().sharedPart().named(parts));
-    }
-
-    private void share(ModelPart part) {
-        NDArray model = modelState().weights();
+        ModelPart part =
+                whole ? round.run().sharedPart() : round.run().sharedPart().named(parts);
         downloads.add(new SharedWeights(part, LazyCopy.view(model, model.getShape(), round.manager())));
         shared = Optional.of(shared.map(part::union).orElse(part));
     }
@@ -123,16 +121,18 @@ final class RoundServer extends RoundParty implements Server {
     /** Sends what the phase has left. */
     void deliver() {
         MessageRouter router = round.router("the server");
-        router.serverChanged = changedModel();
-        if (starved.isPresent() && !router.serverStarved) {
-            router.serverStarved = true;
-            if (shared.isEmpty()) router.uploadedPart(starved.get()).ifPresent(this::shareAgain);
+        router.serverChanged = changedModel() && !answersAgain;
+        router.serverStarved = starved.isPresent();
+        if (participants.isEmpty()) { // all have dropped out
+            outbox.clear();
+            downloads.clear();
+            shared = Optional.empty();
         }
         frozenUpdates.complete();
         if (outbox.isEmpty() && downloads.isEmpty()) return;
         IntFunction<List<SharedWeights>> arrived = router.deliverFromServer(downloads, outbox, present());
         participants.forEach(client -> client.download(arrived.apply(client.id)));
-        for (int k = 0; plan.compressesAnswers() && !participants.isEmpty() && k < downloads.size(); k++)
+        for (int k = 0; plan.compressesAnswers() && k < downloads.size(); k++)
             compressed.add(new Compressed(
                     downloads.get(k), arrived.apply(participants.get(0).id).get(k)));
 
@@ -143,12 +143,19 @@ final class RoundServer extends RoundParty implements Server {
         downloads.clear();
     }
 
-    /** A server that has got no models answers with the one that it had, as it does in the matrix form. */
-    private void shareAgain(ModelPart part) {
-        if (plan.compressesAnswers())
-            new ServerAnswers(round.router("the server"))
-                    .prepared(part, modelState().weights(), false);
-        share(round.run().localColumns.any() ? round.run().sharedPart() : part);
+    /**
+     * The mean of no versions of its own weights, which are these weights, if it has yet to answer its clients. They then get
+     * the model that they had, as in the matrix form.
+     */
+    Optional<NDArray> meanOfNothing(String inbox) {
+        Optional<ModelPart> part =
+                round.router("inbox(name)").uploadedPart(inbox).filter(any -> shared.isEmpty());
+        answersAgain |= part.isPresent();
+        if (part.isPresent() && plan.compressesAnswers())
+            new ServerAnswers(round.router("inbox(name)"))
+                    .prepared(part.get(), modelState().weights(), false);
+        return part.map(own ->
+                own.pack(arrays().view(modelState().weights())).duplicate().reshape(-1));
     }
 
     /** When the round ends, gives all clients the latest weights of what it has shared. */

@@ -9,6 +9,7 @@ import grapevine.simulation.internal.plan.RunPlan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -17,9 +18,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
-/** What was sent in one round. */
+/** What was sent in one round. The first messages to and from a server also carry the statistics of batch normalisation. */
 public final class Traffic {
     public final int[] clients; // of the rows
     public final List<List<Transfer>> exchanges = new ArrayList<>(); // the calls of each
@@ -27,8 +27,11 @@ public final class Traffic {
     public long messages;
     public long bytes;
     public long perLink; // bytes, if all links carried the largest message of each call
+    private final long statistics; // bytes
+    private final Set<Transfer.Leg> used = EnumSet.noneOf(Transfer.Leg.class);
     private final boolean inRing, compressesAnswers;
     private final NavigableMap<Integer, Integer> together = new TreeMap<>(); // ranges of the first exchange's calls
+    public final List<Long> toDropouts = new ArrayList<>(); // the bytes of each message to a client that has left
     private final Set<Integer> acknowledged = new TreeSet<>(); // the positions of uploads in the last exchange
 
     public Traffic(RunPlan plan, int[] clients) {
@@ -36,6 +39,7 @@ public final class Traffic {
         overlap = new Overlap(plan.timing().compute() == null ? 0 : clients.length);
         inRing = plan.channel().allReduce();
         compressesAnswers = plan.compressesAnswers();
+        statistics = (long) Float.BYTES * plan.task().statistics().sent();
     }
 
     /** The bytes of one row of each part, without compression. */
@@ -93,7 +97,7 @@ public final class Traffic {
      * @param addsUp whether the receivers need only the weighted sum
      */
     public void toAll(Delivery links, long each, long answer, boolean addsUp) {
-        perLink += (each + answer) / 2;
+        perLink += (each + answer) / 2 + (perLink == 0 ? statistics : 0);
         if (links.graph().participants() == 0) add(new Transfer.Uniform(links, each), addsUp);
         else viaServer(links, each, client -> answer);
     }
@@ -136,7 +140,13 @@ public final class Traffic {
     }
 
     public void add(Delivery links, Transfer.Leg leg, List<Transfer.Size> sizes) {
-        add(new Transfer.Listed(links, leg, sizes), leg != Transfer.Leg.BETWEEN_CLIENTS);
+        boolean carries = statistics > 0 && !sizes.isEmpty() && used.add(leg);
+        List<Transfer.Size> all = carries
+                ? sizes.stream()
+                        .map(one -> new Transfer.Size(one.sender(), one.receiver(), one.bytes() + statistics))
+                        .toList()
+                : sizes;
+        add(new Transfer.Listed(links, leg, all), leg != Transfer.Leg.BETWEEN_CLIENTS);
     }
 
     /** The server tells each sender of a call of the last exchange whether its upload has arrived. */
@@ -168,18 +178,21 @@ public final class Traffic {
         else count(answers);
     }
 
-    /** Counts the server's messages to all participants for so many more, who have left; returns the bytes of each message. */
-    public List<Long> countDropouts(int dropouts, int participants) {
-        if (dropouts == 0) return List.of();
-        List<Long> sizes = calls().stream()
-                .filter(call -> call.leg() == Transfer.Leg.FROM_SERVER && call.messages() == participants)
-                .flatMap(call -> call instanceof Transfer.Listed listed
-                        ? listed.sizes().stream().map(Transfer.Size::bytes).min(Long::compare).stream()
-                        : Stream.empty())
-                .toList();
-        messages += (long) dropouts * sizes.size();
-        bytes += dropouts * sizes.stream().mapToLong(size -> size).sum();
-        return sizes;
+    /** Counts the last exchange's messages from the server to all participants for so many more clients, who have left. */
+    public void countDropouts(int dropouts, int participants) {
+        for (Transfer call : exchanges.get(exchanges.size() - 1))
+            if (call instanceof Transfer.Listed all
+                    && all.leg() == Transfer.Leg.FROM_SERVER
+                    && all.messages() == participants
+                    && participants > 0) {
+                long each = all.sizes().stream()
+                        .mapToLong(Transfer.Size::bytes)
+                        .min()
+                        .orElseThrow();
+                toDropouts.add(each);
+                messages += dropouts;
+                bytes += dropouts * each;
+            }
     }
 
     /** A call of the last exchange turns out to need each single message, and not only their sum. */

@@ -51,19 +51,18 @@ public record DamagedMessages(
         return all;
     }
 
-    /** Adds the effect of changed messages to averages and shares, in place. */
-    public NDList add(List<Delivery.Odd> odd, NDList mixed, NDList said, double gamma) {
+    /** Adds the shares that were overtaken to the receivers' rows, in place. */
+    NDList withOvertakenShares(List<Delivery.Odd> odd, NDList mixed, NDList said, double gamma) {
         for (Delivery.Odd message : odd) {
-            NDList heard = heard(message, said);
-            if (heard == null) continue;
+            NDList heard = message.kind() == Delivery.Kind.EXTRA ? heard(message, said) : null;
             NDIndex receiver = Rows.at(message.receiver());
-            for (int part = 0; part < mixed.size(); part++) {
-                NDArray row = heard.get(part), news = row;
-                if (message.kind() != Delivery.Kind.EXTRA)
-                    news = row.sub(said.get(part).get(Rows.at(message.sender())));
-                NDArray whole = mixed.get(part);
-                whole.set(receiver, whole.get(receiver).add(news.mul(gamma * message.weight())));
-            }
+            for (int part = 0; heard != null && part < mixed.size(); part++)
+                mixed.get(part)
+                        .set(
+                                receiver,
+                                mixed.get(part)
+                                        .get(receiver)
+                                        .add(heard.get(part).mul(gamma * message.weight())));
         }
         return mixed;
     }

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -124,7 +125,48 @@ public final class Links implements Averages {
         NDList mixed = new NDList();
         for (int part = 0; part < own.size(); part++)
             mixed.add(average(own.get(part), sent.get(part), received.get(part), gamma));
-        return damaged.add(damaged.changes(delivery), mixed, received, gamma);
+        return withChanges(mixed, received, gamma, damaged, (i, part) -> Rows.window(
+                        Fusion.read(own.get(part)), i, mixed.head().getManager())
+                .add(Rows.window(Fusion.read(sent.get(part)), i, mixed.head().getManager())
+                        .mul(gamma * (delivery.weight(i, i) - 1))));
+    }
+
+    /** The shares that each client gets from others in their turn, as they arrive. */
+    public NDList fromOthers(NDList sent, double gamma, DamagedMessages damaged) {
+        NDList sums = fromOthers(sent, false, gamma);
+        return withChanges(sums, sent, gamma, damaged, (i, part) -> sums.get(part)
+                .get(Rows.at(i))
+                .zerosLike());
+    }
+
+    /**
+     * Adds up again, in place, the rows of those who get another message than was just sent to all. So not even their rounding
+     * depends on what has not arrived.
+     *
+     * @param kept gives a client's row of a part without the messages
+     */
+    private NDList withChanges(
+            NDList sums,
+            NDList sent,
+            double gamma,
+            DamagedMessages damaged,
+            BiFunction<Integer, Integer, NDArray> kept) {
+        List<Delivery.Odd> odd = damaged.changes(delivery);
+        odd.stream()
+                .filter(one -> one.kind() != Delivery.Kind.EXTRA)
+                .map(Delivery.Odd::receiver)
+                .distinct()
+                .forEach(i -> {
+                    List<Message> arrived =
+                            received(Rows.read(sent), i, sums.head().getManager(), damaged);
+                    for (int part = 0; part < sums.size(); part++) {
+                        NDArray row = kept.apply(i, part);
+                        for (Message one : arrived)
+                            row = row.add(one.part(part).mul(gamma * delivery.weight(i, one.sender())));
+                        sums.get(part).set(Rows.at(i), row);
+                    }
+                });
+        return damaged.withOvertakenShares(odd, sums, sent, gamma);
     }
 
     private NDArray average(NDArray A, NDArray S, NDArray R, double gamma) {
@@ -238,10 +280,7 @@ public final class Links implements Averages {
             NDList merged = ClientByClient.concat(IntStream.range(0, clients)
                     .mapToObj(client -> merge(own, sent, client, scope, how, damaged))
                     .toList());
-            List<Delivery.Odd> shares = delivery.odd.stream()
-                    .filter(message -> message.kind() == Delivery.Kind.EXTRA)
-                    .toList();
-            return how.averages() ? damaged.add(shares, merged, sent, 1) : merged;
+            return how.averages() ? damaged.withOvertakenShares(delivery.odd, merged, sent, 1) : merged;
         }
         boolean once = delivery.served && how.promises().contains(Promise.OWN_LIKE_OTHERS);
         boolean large = Fusion.isLazy(own.head()) || (!once && ClientByClient.large(own));

@@ -120,7 +120,7 @@ public final class Batches {
         long own = Math.max(0, step); // a client that starts late has not begun its first round
         int first = (int) (own % batches) * training.batch();
         int[] batch = samples(client, own / batches * n + first, Math.min(training.batch(), n - first), pass);
-        boolean normalises = task.statistics().local();
+        boolean normalises = task.statistics().local() || task.statistics().sent() > 0;
         // Batch normalisation needs two examples; the mean loss of an example and its copy is that of the example.
         return batch.length == 1 && training.batch() > 1 && normalises ? new int[] {batch[0], batch[0]} : batch;
     }

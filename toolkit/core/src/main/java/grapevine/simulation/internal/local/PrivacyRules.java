@@ -96,7 +96,7 @@ public final class PrivacyRules {
     }
 
     private void checkData() {
-        if (plan.task().statistics().local())
+        if (plan.task().statistics().local() || plan.task().statistics().sent() > 0)
             refuse(
                     "a model without batch normalisation, whose statistics get no noise",
                     "one with it",

@@ -4,14 +4,12 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
 import grapevine.channel.Choco;
-import grapevine.checkpoint.internal.SavedNetwork.Kept;
 import grapevine.checkpoint.internal.SavedNetwork.StoreKey;
 import grapevine.checkpoint.internal.SavedNetwork.Use;
 import grapevine.core.Compression;
 import grapevine.core.Layout;
 import grapevine.core.MessageKind;
 import grapevine.simulation.internal.Rows;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntToLongFunction;
@@ -44,8 +42,8 @@ public record AnswerEncoder(Exchange exchange, String name, int receiver, Messag
     public Answer model(NDArray A, Optional<NDArray> start, boolean unchanged) {
         if (!compresses(A)) return new Answer(A, client -> full(A));
         Optional<NDArray> copy = kept("copy", A);
-        int waiting = count(key("prepared", receiver));
-        if (waiting > 0) setCount(key("prepared", receiver), 0);
+        int waiting = exchange.store.count(key("prepared", receiver), 0);
+        if (waiting > 0) exchange.store.setCount(key("prepared", receiver), 0);
         if (waiting > 0 && unchanged && copy.isPresent()) return new Answer(copy.get(), withMissed(A, false));
         if (waiting > 0) withMissed(A, false);
         return new Answer(built(A, start), withMissed(A, copy.isEmpty() && start.isEmpty()));
@@ -59,7 +57,7 @@ public record AnswerEncoder(Exchange exchange, String name, int receiver, Messag
     public NDArray prepared(NDArray A, Optional<NDArray> start, boolean changed) {
         Optional<NDArray> copy = kept("copy", A).or(() -> start);
         if (!compresses(A) || copy.isEmpty()) return A;
-        setCount(key("prepared", receiver), 1);
+        exchange.store.setCount(key("prepared", receiver), 1);
         if (changed) return built(A, start);
         keep("copy", copy.get());
         return copy.get();
@@ -84,8 +82,8 @@ public record AnswerEncoder(Exchange exchange, String name, int receiver, Messag
 
     /** Q(a - w) in (1). Its random numbers depend on how many came before it, and not on when or how it is sent. */
     private NDArray ofModel(NDArray change) {
-        int number = count(key("built", receiver));
-        setCount(key("built", receiver), number + 1);
+        int number = exchange.store.count(key("built", receiver), 0);
+        exchange.store.setCount(key("built", receiver), number + 1);
         return rules(new Choco(compression(), 1))
                 .compressed(0, change, Optional.of(change.zerosLike()), row -> exchange.plan
                         .streams()
@@ -116,14 +114,14 @@ public record AnswerEncoder(Exchange exchange, String name, int receiver, Messag
      */
     IntToLongFunction withMissed(NDArray A, boolean inFull) {
         long each = bytes(A), most = Math.max(each, full(A));
-        int number = count(key("sent", receiver)) + 1;
-        setCount(key("sent", receiver), number);
+        int number = exchange.store.count(key("sent", receiver), 0) + 1;
+        exchange.store.setCount(key("sent", receiver), number);
         if (receiver != MessageId.ALL) return client -> inFull ? most : each;
-        if (inFull) setCount(key("last in full", receiver), number);
-        int complete = count(key("last in full", receiver));
+        if (inFull) exchange.store.setCount(key("last in full", receiver), number);
+        int complete = exchange.store.count(key("last in full", receiver), 0);
         return client -> {
-            int has = count(key("received", client));
-            setCount(key("received", client), number);
+            int has = exchange.store.count(key("received", client), 0);
+            exchange.store.setCount(key("received", client), number);
             return has < complete ? most : Math.min(most, (number - has) * each);
         };
     }
@@ -162,7 +160,8 @@ public record AnswerEncoder(Exchange exchange, String name, int receiver, Messag
 
     /** All receivers get the same random numbers, so that equal answers stay equal. */
     private NDArray compressed(Compression how, NDArray A, Optional<NDArray> known) {
-        long[] path = exchange.now.path(new MessageId(name, 0).number() + count(key("sent", MessageId.ALL)));
+        long[] path = exchange.now.path(
+                new MessageId(name, 0).number() + exchange.store.count(key("sent", MessageId.ALL), 0));
         return rules(how).compressed(0, A, known, row -> exchange.plan.streams().of("answer", path));
     }
 
@@ -183,13 +182,5 @@ public record AnswerEncoder(Exchange exchange, String name, int receiver, Messag
 
     public void keep(String what, NDArray row) {
         exchange.store.put(key(what, receiver), new NDList(row));
-    }
-
-    private int count(StoreKey key) {
-        return exchange.store.latest(key).map(Kept::round).orElse(0);
-    }
-
-    private void setCount(StoreKey key, int count) {
-        exchange.store.queue(key, List.of(new Kept(0, 0, count, false, 0, "", new NDList())));
     }
 }

@@ -155,6 +155,11 @@ public final class DeclaredEnvelopes extends Envelopes {
     @Override
     void answered(Envelope one) {} // uploads bring their references
 
+    @Override
+    boolean isModel(Envelope one, int part) {
+        return rules.correctsReceived(part);
+    }
+
     /**
      * What the server's defence makes of one part of the uploads.
      *

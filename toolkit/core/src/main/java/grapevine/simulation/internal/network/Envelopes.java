@@ -203,7 +203,7 @@ public class Envelopes implements Pipeline.Payload<List<Envelope>, List<Envelope
      * @param sent the messages after compression
      */
     Collection<Kept> stepped(List<Envelope> sent, Collection<Kept> arrived) {
-        if (!id.named() || IntStream.range(0, rules.kinds().size()).noneMatch(rules::correctsReceived)) return arrived;
+        if (!id.named() || !exchange.plan.compressesBetweenClients()) return arrived;
         Map<List<Integer>, Integer> places = new HashMap<>();
         for (Envelope one : sent)
             places.put(List.of(exchange.clients[one.sender()], exchange.clients[one.receiver()]), places.size());
@@ -216,7 +216,7 @@ public class Envelopes implements Pipeline.Payload<List<Envelope>, List<Envelope
                                     one.parts().getShapes())) return one;
                     NDList A = made.get(back).parts(), S = sent.get(back).parts(), parts = new NDList(one.parts());
                     for (int part = 0; part < parts.size(); part++)
-                        if (rules.correctsReceived(part) && rules.compresses(part, A.get(part), false))
+                        if (isModel(made.get(back), part) && rules.compresses(part, A.get(part), false))
                             parts.set(
                                     part,
                                     parts.get(part)
@@ -225,6 +225,14 @@ public class Envelopes implements Pipeline.Payload<List<Envelope>, List<Envelope
                     return one.with(parts);
                 })
                 .toList();
+    }
+
+    /** Whether a part is declared as a model, or is as large as one and not declared otherwise. The step is refused if that is none. */
+    boolean isModel(Envelope one, int part) {
+        if (!rules.kinds().isEmpty()) return rules.correctsReceived(part);
+        NDArray A = one.rows().get(part);
+        return !rules.spec().isRelativeToZero(part, A)
+                && A.size() == exchange.plan.task().layout().size();
     }
 
     public MessageQueue queue() {

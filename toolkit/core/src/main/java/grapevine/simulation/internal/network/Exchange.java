@@ -3,6 +3,8 @@ package grapevine.simulation.internal.network;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
+import grapevine.checkpoint.internal.SavedNetwork.StoreKey;
+import grapevine.checkpoint.internal.SavedNetwork.Use;
 import grapevine.core.Consensus;
 import grapevine.core.MessageKind;
 import grapevine.core.Messages.Message;
@@ -117,13 +119,27 @@ public final class Exchange implements Network {
 
     private DenseRows rows(NDList parts, MessageRules rules) {
         Broadcast way = toAll(id(rules).name());
-        return new DenseRows(this, way.at(Math.max(0, phases - 1)), way.next().as(rules.spec()), parts, rules);
+        MessageId id = way.next().as(rules.spec());
+        int phase = phaseOf(id);
+        now = now.at(phase);
+        return new DenseRows(this, way.at(phase), id, parts, rules);
+    }
+
+    /** The faults of late rows are drawn again when they arrive, so such a message stays in the phase in which it was first sent. */
+    private int phaseOf(MessageId id) {
+        if (plan.lateness() + plan.channel().patience() == 0 || plan.channel().reliable()) return phases - 1;
+        StoreKey key = plan.pairwise()
+                ? id.key(Use.PHASE, clients[0], clients[1])
+                : id.key(Use.PHASE, MessageId.ALL, MessageId.ALL);
+        int phase = store.count(key, phases - 1);
+        store.setCount(key, phase);
+        return phase;
     }
 
     @Override
     public List<List<Message>> relay(
             BiFunction<Integer, Integer, NDList> message, MessageRules rules, NDManager scope) {
-        MessageId id = toAll(MessageId.UNNAMED).next();
+        MessageId id = toAll(MessageId.UNNAMED).next().as(rules.spec());
         sending(id, () -> "relayed");
         if (plan.keepsBroadcasts()) now.sent().add(new NDList());
         var all = new ChosenLinks(true, row -> now.links().receivers().get(row), message);
@@ -328,6 +344,8 @@ public final class Exchange implements Network {
     /** The step has sent everything. */
     public void endStep() {
         memory.pattern.sent(unnamed, now.round());
+        int dropouts = outcome.dropouts().length;
+        if (dropouts > 0) traffic.countDropouts(dropouts, outcome.present().length);
         traffic.countAcknowledgements();
         references.stepEnded();
     }

@@ -3,8 +3,11 @@ package grapevine.simulation.internal.network;
 import static grapevine.core.Records.require;
 
 import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDManager;
 import grapevine.channel.Channel;
 import grapevine.core.Promise;
+import grapevine.machine.internal.fusion.Fusion;
+import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,7 +18,8 @@ import java.util.Set;
 
 /**
  * Knows what the arrays in the messages of one step are, and refuses the step if an option needs a meaning that one of them
- * lacks. A meaning is declared, or follows from where the very array comes from or goes. Its numbers are never looked at.
+ * lacks. A meaning is declared, or follows from where the very array, or an exact copy of its row,
+ * comes from or goes.
  */
 public final class MessageMeanings {
     private final RunPlan plan;
@@ -79,6 +83,18 @@ public final class MessageMeanings {
         return gradients.contains(A);
     }
 
+    /** Whether an array is an unchanged copy of a client's row of the models. */
+    public boolean isRowOfModels(NDArray A, int row) {
+        for (NDArray all : models) {
+            if (all.isReleased() || all.getDataType() != A.getDataType() || all.size(1) != A.size()) continue;
+            try (NDManager scope = A.getManager().newSubManager()) {
+                if (Rows.window(Fusion.read(all), row, scope)
+                        .contentEquals(Rows.view(Fusion.read(A), scope).reshape(1, -1))) return true;
+            }
+        }
+        return false;
+    }
+
     /** Whether so many numbers of one client are a single one beside a larger model. That is sent as it is. */
     public boolean isNumber(long size) {
         return size == 1 && plan.task().layout().size() > 1;
@@ -86,7 +102,7 @@ public final class MessageMeanings {
 
     /** Notes an array that is a model, or else an update or a gradient. */
     public void sent(boolean model) {
-        if (model) network.usage().sentModel = true;
+        if (model) network.usage().hasSentModel = true;
         else sentUpdate = true;
     }
 
@@ -119,7 +135,7 @@ public final class MessageMeanings {
                         || plan.forgesUpdates()
                         || !sentUpdate
                         || mayBeModel
-                        || network.usage().sentModel,
+                        || network.usage().hasSentModel,
                 "an attack on models needs an algorithm that sends models, got " + name()
                         + ", which sends updates or gradients; call onUpdates() on the attack, which then forges the updates of every algorithm");
     }

@@ -18,7 +18,7 @@ import java.util.OptionalInt;
  * @param name empty if it has none
  * @param kinds one for each part; none makes them models
  * @param references one for each part, or one for all; without any, they follow from the kinds
- * @param position among the messages of its round, if it takes the random numbers of the unnamed message there
+ * @param position among the messages of its round, from which its random numbers follow
  * @param layouts by part, where the sender knows them; see {@link MessageLayouts}
  */
 public record MessageSpec(

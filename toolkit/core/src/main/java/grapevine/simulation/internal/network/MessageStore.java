@@ -72,6 +72,15 @@ public final class MessageStore {
             queue(key, List.of(new Kept(0, 0, 0, false, 0, "", parts)));
         }
 
+        /** The number in a place, or another if it is empty. */
+        int count(StoreKey key, int otherwise) {
+            return latest(key).map(Kept::round).orElse(otherwise);
+        }
+
+        void setCount(StoreKey key, int count) {
+            queue(key, List.of(new Kept(0, 0, count, false, 0, "", new NDList())));
+        }
+
         void commit() {
             changed.forEach((key, messages) -> {
                 Set<Kept> staying = identities(messages);

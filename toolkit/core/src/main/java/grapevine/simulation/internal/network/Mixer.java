@@ -237,9 +237,7 @@ public final class Mixer {
         NDList kept = links.kept(parts, S, gamma);
         DamagedMessages damaged = payload.damaged(
                 way.now, way.shares.isEmpty() ? way.before : Optional.empty(), payload.keptNow(encoded, S));
-        NDList given = withDroppedShares(
-                damaged.add(damaged.changes(links.delivery()), links.fromOthers(forged, false, gamma), forged, gamma),
-                forged);
+        NDList given = withDroppedShares(links.fromOthers(forged, gamma, damaged), forged);
         if (plan.lateness() == 0) kept = Rows.sum(kept, given);
         if (way.shares.isEmpty()) return kept;
         int call = encoded.id().call();

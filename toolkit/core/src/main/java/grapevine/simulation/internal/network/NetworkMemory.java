@@ -156,7 +156,7 @@ public final class NetworkMemory<M extends NetworkMemory.OfName<M>> {
     /** What a plan does not update would be out of date at a later fork. */
     private boolean keeps(Use use) {
         return switch (use) {
-            case IN_TRANSIT, DROPPED -> true;
+            case IN_TRANSIT, DROPPED, PHASE -> true;
             case BACKLOG -> plan.channel().compress() != null;
             case COPY, RESIDUAL -> plan.channel().remembers();
             case REFERENCE, ANSWER -> history.keepsReferences();

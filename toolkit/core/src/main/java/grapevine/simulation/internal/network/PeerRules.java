@@ -35,13 +35,6 @@ public final class PeerRules {
         if (training.gossipsOn())
             throw refusal(
                     "a fixed number of exchanges, since none of them sees all models", "gossipUntil(V)", simulate);
-        if (training.schedule().share(0) < 1)
-            throw refusal("batches that each draws from its own data alone", "a curriculum", simulate);
-        if (training.countsClasses(plan.task()))
-            throw refusal(
-                    "class weights that each knows",
-                    "those that count the examples of all clients",
-                    "give the weights as numbers");
     }
 
     public static IllegalArgumentException refusal(String needed, String got, String remedy) {

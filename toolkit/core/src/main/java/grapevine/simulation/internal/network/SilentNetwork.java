@@ -10,8 +10,8 @@ import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 
 /** The network of local steps, in which nobody sends anything. An operator still gets each client's own rows. */
-public class SilentNetwork implements Network {
-    protected final int rows;
+public final class SilentNetwork implements Network {
+    private final int rows;
     private final UsageRecorder usage;
 
     public SilentNetwork(int rows, UsageRecorder usage) {

@@ -30,14 +30,14 @@ public final class UsageRecorder {
     private final Map<Call, Sent> messages = new LinkedHashMap<>();
     private boolean ended, scheduled, weighted, everyRound = true;
     private int perRound, calls; // the latter in this step
-    private boolean declaredModels, undeclared, otherModels; // other than one whole model in a step
+    private boolean sentModels, otherModels; // other than one whole model in a step
     private int models; // parts of this step that may hold some
     private boolean stepsAfter;
     private boolean usedSteps, trained, serverChanged, serverRead; // by an algorithm in phases
     private final Map<String, Boolean> read = new LinkedHashMap<>(); // by the words for a message
     private final Set<String> assumptions = new LinkedHashSet<>();
     private int changes;
-    boolean sentModel; // in any round, of an algorithm whose models are attacked
+    boolean hasSentModel; // in any round, of an algorithm whose models are attacked
 
     /** All on which the description of a message depends. */
     private record Call(
@@ -149,7 +149,7 @@ public final class UsageRecorder {
 
     /** The step sends models, whose references may be its earlier messages. */
     public void sentWeights() {
-        declaredModels = true;
+        sentModels = true;
         otherModels = true;
     }
 
@@ -177,8 +177,7 @@ public final class UsageRecorder {
                     ? Optional.of(MessageReference.ZERO)
                     : rules.spec().reference(part, A);
             if (declared.isPresent() && declared.get() == MessageReference.ZERO) continue;
-            declaredModels |= declared.isPresent();
-            undeclared |= declared.isEmpty();
+            sentModels = true;
             if (declared.flatMap(MessageReference::array).isPresent()) continue;
             long width = dense ? A.getShape().tail() : A.size();
             boolean piece = width != modelWidth && width != plan.task().layout().size();
@@ -189,7 +188,7 @@ public final class UsageRecorder {
     /** Whether the references of its models may be earlier messages, which the state does not hold. */
     public boolean mayNeedEarlierMessages() {
         if (!ended) return true;
-        return (declaredModels || undeclared) && (otherModels || !plan.endsWithExchange() || stepsAfter);
+        return sentModels && (otherModels || !plan.endsWithExchange() || stepsAfter);
     }
 
     /** A number that grows when something new is noted. */
@@ -199,11 +198,6 @@ public final class UsageRecorder {
 
     public boolean hasSent() {
         return !messages.isEmpty();
-    }
-
-    /** Whether it has sent an array without saying what that is relative to. */
-    public boolean hasUndeclared() {
-        return undeclared;
     }
 
     public AlgorithmUsage usage() {

@@ -14,9 +14,9 @@ import grapevine.core.RandomStreams;
 import grapevine.core.ScheduledAttack;
 import grapevine.core.Task;
 import grapevine.core.internal.Contexts;
+import grapevine.core.internal.PoisonsData;
 import grapevine.core.internal.TimedPoisoning;
 import grapevine.core.internal.networks.ModelPart;
-import grapevine.data.Poisoning;
 import grapevine.graph.GraphSchedule;
 import java.util.BitSet;
 import java.util.stream.IntStream;
@@ -204,7 +204,7 @@ public record RunPlan(
     /** Whether an attack has to know what is sent. One that poisons data need not, unless it names its target. */
     public boolean forgesMessages() {
         return attackers != null
-                && (!(attackers.underlying() instanceof Poisoning)
+                && (!(attackers.underlying() instanceof PoisonsData)
                         || attackers.attack() instanceof OnUpdates
                         || ScheduledAttack.of(attackers.attack()).models());
     }

@@ -1,5 +1,7 @@
 package grapevine.simulation.internal.rounds;
 
+import static grapevine.core.Records.require;
+
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.DataType;
@@ -11,7 +13,7 @@ import grapevine.core.Algorithm;
 import grapevine.core.NotFinite;
 import grapevine.core.internal.Activity;
 import grapevine.core.internal.CommonStart;
-import grapevine.core.internal.shift.Shiftable;
+import grapevine.core.internal.networks.NetworkTask;
 import grapevine.machine.internal.fusion.SparseRows;
 import grapevine.simulation.internal.RealPeer;
 import grapevine.simulation.internal.Rows;
@@ -36,7 +38,6 @@ import grapevine.simulation.internal.local.StepWatcher;
 import grapevine.simulation.internal.network.ExchangeContext;
 import grapevine.simulation.internal.network.ForkHistory;
 import grapevine.simulation.internal.network.MessageLog;
-import grapevine.simulation.internal.network.Network;
 import grapevine.simulation.internal.network.PeerTransport;
 import grapevine.simulation.internal.network.Transport;
 import grapevine.simulation.internal.network.UsageRecorder;
@@ -76,7 +77,6 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
     final ClientMemory clientMemory;
     final Optional<ClientRun> clientRun; // if the algorithm is written client by client
     final Optional<PrivacyLedger> ledger; // if the plan promises privacy
-    final Uploaders uploaders = new Uploaders(this);
     private final Batches batches;
     private final LocalColumns localColumns;
     private final UsageRecorder usage;
@@ -101,6 +101,10 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
         this.plan = plan;
         this.algorithm = algorithm;
         this.base = base;
+        require(
+                !plan.forgesMessages() || plan.task().statistics().sent() == 0,
+                "attack(clients, attack) needs messages that it can forge, got the statistics of batch normalisation, which a server pools; call localStatistics()");
+        if (plan.served() && plan.task() instanceof NetworkTask task) task.poolStatistics(new Uploaders(this)::all);
         trace = new TraceLimits(plan);
         clock = new RoundClock(plan, trace, base);
         turnout = new Turnout(plan);
@@ -266,30 +270,6 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
 
     final DivergenceSearch search(int... clients) {
         return new DivergenceSearch(plan, round, DivergenceSearch.largest(state.models()), clients);
-    }
-
-    /** The first state of the algorithm at other models, for a step on {@link #trial}. */
-    final S trialState(NDArray X0) {
-        return plan.init(algorithm, X0, algorithmStart);
-    }
-
-    /** Calls the last step of round t without gradients, for the first clients, who send through this network. */
-    final S trial(S now, int t, int localSteps, Network network) {
-        int rows = (int) now.models().size(0), dataRound = Shiftable.moveTo(plan.task(), t);
-        LocalRound local = local(
-                RoundOutcome.of(plan, t),
-                IntStream.range(0, rows).toArray(),
-                StepCounts.equal(rows, localSteps),
-                now.models().getManager(),
-                Optional.empty());
-        Step step = new Step(
-                this, now, time(), local, plan.calls(localSteps) - 1, new long[rows], false, network, Optional.empty());
-        try {
-            return step.computed(algorithm.step(step.recording(now), step));
-        } finally {
-            step.end();
-            Shiftable.moveTo(plan.task(), dataRound);
-        }
     }
 
     /** The state of the run without its messages. */

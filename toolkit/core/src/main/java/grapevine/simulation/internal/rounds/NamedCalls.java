@@ -64,7 +64,7 @@ record NamedCalls(StepMessages view) implements NamedMessage {
 
     private List<List<Message>> between(
             boolean push, IntFunction<List<Integer>> choice, BiFunction<Integer, Integer, NDList> message) {
-        MessageRules rules = once().addressing(view.spec);
+        MessageRules rules = once().addressing(view.placed(view.spec));
         ChosenLinks links = new ChosenLinks(
                 push, choice, (i, j) -> checked(i, message.apply(i, j), rules, MessageMeanings.Use.READ));
         rules.plan().requireNeighbours(links.call(), "toServer(upload) and fromServer(answer)");
@@ -74,7 +74,7 @@ record NamedCalls(StepMessages view) implements NamedMessage {
 
     @Override
     public List<Message> toServer(IntFunction<NDList> upload) {
-        MessageRules rules = withServer("toServer", once().addressing(view.spec));
+        MessageRules rules = withServer("toServer", once().addressing(view.placed(view.spec)));
         view.beginPhase();
         return view.reading.ofInbox(
                 view.spec,

@@ -68,8 +68,7 @@ final class OptionCheck {
         boolean serverMemory = Records.components(state).values().stream()
                 .anyMatch(value -> value instanceof NDArray A && !A.isScalar() && A.size(0) != plan.clients());
         if (last.messages().keepsLocalLayers(serverMemory) || plan.shipped()) return;
-        if (usage.hasUndeclared()) LocalLayersTrial.requireApart(last.execution);
-        else if (plan.served())
+        if (plan.served())
             throw plan.localLayersRefusal(
                     "calls keepLocalLayers if its models are not the result of a mix"
                             + (serverMemory ? ", and zeroLocalLayers for what its server keeps" : ""),

@@ -20,12 +20,13 @@ import java.util.stream.IntStream;
 /** Shows metrics the state of a run between two rounds. */
 public record Snapshots<S extends Record & Algorithm.State>(Execution<S> run) {
 
-    /** Gives the mean model the statistics of these clients' examples; with a server, of those whose uploads it has got. */
+    /** Gives the mean model of a graph the statistics of these clients' examples. */
     public void poolStatistics(Snapshot averaged) {
-        if (!(run.plan.task() instanceof NetworkTask task)) return;
-        int rows = (int) averaged.models().size(0);
-        task.poolStatistics(() -> run.uploaders.among(
-                IntStream.range(0, rows).map(averaged::client).toArray()));
+        int[] clients = IntStream.range(0, (int) averaged.models().size(0))
+                .map(averaged::client)
+                .toArray();
+        if (run.plan.task() instanceof NetworkTask task && !run.plan.served())
+            task.poolStatistics(() -> IntStream.of(clients));
     }
 
     /** A snapshot of the honest clients, or of a real peer's own. */

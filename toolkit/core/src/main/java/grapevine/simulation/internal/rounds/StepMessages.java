@@ -61,7 +61,7 @@ public final class StepMessages implements Messages {
         Optional<Network.Mixed> last = Optional.empty();
         Optional<NDArray> result = Optional.empty(); // the first array of the last mix, with the local layers
         final Set<NDArray> results = Collections.newSetFromMap(new IdentityHashMap<>(2)); // of all mixes
-        int unnamed; // messages
+        int unnamed, places; // messages
         final Set<List<Object>> noted = new HashSet<>(); // parts of messages to single receivers
         int gradientsAtResult; // calls of the round, at the last mix
         boolean average; // whether that was a mix(A)
@@ -192,7 +192,7 @@ public final class StepMessages implements Messages {
     /** Checks and notes a message with a row for each client, and returns its rules. */
     private MessageRules sending(NDList parts, MessageSpec declared, Merge merge, Optional<Consensus> how) {
         new MessageRules(plan, declared, merge, how).check(parts, step.clients.length);
-        MessageRules rules = new MessageRules(plan, completed(declared, parts, merge), merge, how);
+        MessageRules rules = new MessageRules(plan, placed(completed(declared, parts, merge)), merge, how);
         beginPhase();
         if (network instanceof Exchange exchange) exchange.fromState = component(step.state, parts.head());
         network.usage().sentRows(parts, rules);
@@ -228,6 +228,11 @@ public final class StepMessages implements Messages {
     void beginPhase() {
         calls.uploaded = true;
         network.beginPhase();
+    }
+
+    /** A message takes the random numbers of its place in the step, so that naming it changes nothing. */
+    MessageSpec placed(MessageSpec declared) {
+        return declared.at(calls.places++);
     }
 
     /** The name of the component that an array is, unless that is the models. */
@@ -355,7 +360,7 @@ public final class StepMessages implements Messages {
 
     @Override
     public List<List<Message>> relay(BiFunction<Integer, Integer, NDList> message, MessageKind... kinds) {
-        MessageRules rules = addressing(withoutShares(spec.of(kinds)));
+        MessageRules rules = addressing(placed(withoutShares(spec.of(kinds))));
         String words = words(spec);
         beginPhase();
         return reading.ofInbox(
@@ -375,6 +380,7 @@ public final class StepMessages implements Messages {
 
     /** Checks and notes a call for messages to single receivers, and returns their rules. */
     MessageRules addressing(MessageSpec declared) {
+        meanings.models(((Algorithm.State) step.state).models());
         requireOwnMerge();
         MessageRules rules = MessageRules.ofInbox(plan, declared);
         network.usage().sentEnvelopes(rules);
@@ -387,7 +393,13 @@ public final class StepMessages implements Messages {
         rules.spec().check(parts, step.clients.length, false);
         for (int part = 0; part < parts.size(); part++) {
             NDArray A = parts.get(part);
-            if (A != null && calls.noted.add(List.of(words, use, part, A.size(), A.getDataType())))
+            if (A == null) continue;
+            boolean open = rules.spec().kinds().isEmpty()
+                    && rules.spec().reference(part, A).isEmpty()
+                    && use == MessageMeanings.Use.READ
+                    && (plan.channel().compress() != null || plan.measuresUpdates() || plan.attackers() != null);
+            if (open && meanings.isRowOfModels(A, row)) meanings.sent(true);
+            else if (calls.noted.add(List.of(words, use, part, A.size(), A.getDataType())))
                 note(words, rules.spec(), part, A, A.size(), use, Optional.empty());
         }
         if (use == MessageMeanings.Use.ANSWER) return parts;

@@ -122,7 +122,7 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
             if (!calls.finite(work.after, work.last)) throw diverged(outcome, cohort, work.local.clients());
             protocol.ifPresent(own -> own.recount(round(), work.sent));
             clock.addMissed(work.sent);
-            work.countDropouts();
+
             if (work.sent.bytes > budget - traffic.bytes) return Ending.OVER_BUDGET;
             end(work, cohort, page);
             return Ending.DONE;
@@ -160,7 +160,8 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
         for (RoundMemory each : memory.all()) each.end(t);
         time = clock.end(duration);
         clock.commit(before, traffic);
-        for (int client : work.dropouts) traffic.addJob(client, 0, work.downloads);
+        if (!work.sent.toDropouts.isEmpty())
+            for (int client : local.outcome().dropouts()) traffic.addJob(client, 0, work.sent.toDropouts);
         turnout.count(local.outcome());
         traffic.add(work.sent, plan.mixing().timeline().selects() ? new double[0] : durations.busy);
         peer().ifPresent(real -> traffic.replace(real.messagesSent(), real.bytesSent(), null));
@@ -195,8 +196,6 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
         final Traffic sent;
         final LocalRound local;
         final boolean answered; // whether a server has a new model for its clients
-        final int[] dropouts;
-        List<Long> downloads = List.of(); // the bytes of each message to one of these
         final S after;
         Exchange exchange; // the last one
         Step last;
@@ -227,7 +226,6 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
             last = begin(now, steps, exchange);
             now = gossiped(ended(now, calls.step(now, last)));
 
-            dropouts = outcome.dropouts();
             answered = IntStream.of(active).anyMatch(outcome::present) && !exchange.leftUnanswered();
             after = cohort.isEmpty() ? withAbsent(now) : now;
         }
@@ -280,12 +278,6 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
                 now = ended(now, calls.step(now, last));
             }
             return now;
-        }
-
-        /** The server does not know who has left, and sends to them too. */
-        void countDropouts() {
-            if (dropouts.length > 0)
-                downloads = sent.countDropouts(dropouts.length, local.outcome().present().length);
         }
 
         /**

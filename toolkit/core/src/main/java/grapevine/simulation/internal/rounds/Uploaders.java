@@ -13,15 +13,16 @@ final class Uploaders {
         this.run = run;
     }
 
-    /** Those among some clients, after the rounds so far; without a server, all of them. */
-    synchronized IntStream among(int... clients) {
-        if (!run.plan.served()) return IntStream.of(clients);
+    /** They are those of the rounds so far. The initial model has the statistics of all clients. */
+    synchronized IntStream all() {
         if (rounds > run.round()) { // the run was taken back
             rounds = 0;
             arrived.clear();
         }
         for (; rounds < run.round() && arrived.cardinality() < run.plan.clients(); rounds++)
             run.decide(rounds).delivery().arrivalsAt(0).forEach(arrived::set);
-        return IntStream.of(clients).filter(arrived::get);
+        return run.round() == 0
+                ? IntStream.range(0, run.plan.clients())
+                : IntStream.of(arrived.stream().toArray());
     }
 }

@@ -40,6 +40,7 @@ public final class StatisticsEstimator implements Statistics {
     private final float[] initial;
     private final BitSet estimated = new BitSet();
     private final double[] momentum;
+    private boolean shared;
 
     /**
      * Finds each layer's momentum.
@@ -108,14 +109,24 @@ public final class StatisticsEstimator implements Statistics {
         return IntStream.range(0, size).map(k -> shuffled[k % shuffled.length]).toArray();
     }
 
+    /** Whether all clients have the statistics that a server has pooled. */
+    public void share(boolean pooled) {
+        shared = pooled;
+    }
+
+    @Override
+    public int sent() {
+        return shared ? estimated.cardinality() : 0;
+    }
+
     @Override
     public boolean local() {
-        return !estimated.isEmpty();
+        return !shared && !estimated.isEmpty();
     }
 
     @Override
     public NDArray append(NDArray X, int... clients) {
-        return complete(X, r -> shares.get(clients[r]));
+        return shared ? X : complete(X, r -> shares.get(clients[r]));
     }
 
     /**
