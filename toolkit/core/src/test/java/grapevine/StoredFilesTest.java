@@ -77,6 +77,9 @@ class StoredFilesTest {
     /** What earlier releases took an algorithm's messages for, which only their notes read. */
     private static final Set<String> GUESSES = Set.of("sendsModels", "guesses", "doubts");
 
+/** The calls of jobs that have other faults, bytes or compressed copies than in their release. Jobs name no rules. */
+private static final String OTHER_MESSAGES = ".*(Clocks.*compute|Pulled|ServerInbox).*";
+
     private static final Map<List<String>, StoredCells> NOTEBOOKS = new HashMap<>();
 
     @TempDir
@@ -379,7 +382,7 @@ class StoredFilesTest {
                     : last(given);
             String call = SavedRuns.Whole.parse(Files.readString(answer)).experiment();
             boolean old = StoredFiles.isBeforeFifth(stored.release());
-            if (notes.contains(TODAYS_RULES)) assertEquals(then.round(), now.round());
+            if (notes.contains(TODAYS_RULES) || call.matches(OTHER_MESSAGES)) assertEquals(then.round(), now.round());
             else if (old && call.matches(".*new Choco.*klAdam.*")) assertEquals(then.messages(), now.messages());
             else if (old && call.contains("a.crash(1, 1)")) assertNear(StoredFiles.withoutNetworkMetrics(then), now);
             else assertDoesNotThrow(() -> assertNear(then, now), call);

@@ -118,8 +118,8 @@ class LocalLayersTest {
     void anOwnAlgorithmThatTakesOneRowForAllIsRefusedWithARemedyThatWorks() {
         Experiment served = bowls(Experiment.federated(2, 2));
         refused(
-                "LocalLayers needs an algorithm that keeps them apart, got Server, which takes one client's for others in"
-                        + " its models; leave out one of the two, or let step put the local layers back with"
+                "LocalLayers needs an algorithm that calls keepLocalLayers if its models are not the result of a mix, got Server,"
+ + " which does not; leave out one of the two, or let step put the local layers back with"
                         + " round.messages().keepLocalLayers(merged, own)",
                 () -> served.algorithm(new Server(0.5, false)));
         try (Run run = served.algorithm(new Server(0.5, true)).run(2)) {

@@ -26,7 +26,7 @@ public final class MessageMeanings {
     private final Network network;
     private final Set<NDArray> models = identities(), gradients = identities();
     private final List<Unclear> unclear = new ArrayList<>();
-    private int averaged; // messages
+    private int messages, averaged;
     private boolean sentUpdate;
 
     /** How the receivers use a message. */
@@ -41,7 +41,7 @@ public final class MessageMeanings {
 
     /** What the sender has left open about an array. */
     public enum Lack {
-        /** Everything. If it is the step's only message and is mixed, it is a model. */
+        /** Everything. On a graph, the only message of a step on the matrix is a model. */
         MEANING,
         /** Everything, and it is known not to be the models. */
         MEANING_OF_OTHER,
@@ -111,6 +111,9 @@ public final class MessageMeanings {
         averaged++;
     }
 
+/** Notes a call with which a step on the matrix sends. */
+public void sending() { messages++; }
+
     /** Notes an array of a message, which is given in words. */
     public void unclear(String message, Use use, Lack lack, Optional<NDArray> result) {
         if (network.connected()) unclear.add(new Unclear(message, use, lack, result));
@@ -155,7 +158,7 @@ public final class MessageMeanings {
             if (plan.defendsAtServer() && !plan.consensus().promises().contains(Promise.OWN_LIKE_OTHERS))
                 return Optional.of(plan.consensus().getClass().getSimpleName());
         }
-        if (one.lack == Lack.REFERENCE || plan.served()) return Optional.empty();
+        if (one.lack == Lack.REFERENCE || plan.served() || (one.lack == Lack.MEANING && messages == 1)) return Optional.empty();
         if (one.lack != Lack.KIND && plan.forgesMessages() && (plan.phased() || one.use == Use.READ))
             return Optional.of("the attack");
         if (one.use == Use.READ)
