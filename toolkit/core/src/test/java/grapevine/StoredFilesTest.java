@@ -77,8 +77,8 @@ class StoredFilesTest {
     /** What earlier releases took an algorithm's messages for, which only their notes read. */
     private static final Set<String> GUESSES = Set.of("sendsModels", "guesses", "doubts");
 
-/** The calls of jobs that have other faults, bytes or compressed copies than in their release. Jobs name no rules. */
-private static final String OTHER_MESSAGES = ".*(Clocks.*compute|Pulled|ServerInbox).*";
+    /** The calls of jobs that have other faults, bytes or compressed copies than in their release. Jobs name no rules. */
+    private static final String OTHER_MESSAGES = ".*(Clocks.*compute|Pulled|ServerInbox).*";
 
     private static final Map<List<String>, StoredCells> NOTEBOOKS = new HashMap<>();
 

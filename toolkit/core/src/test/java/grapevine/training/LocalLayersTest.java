@@ -119,7 +119,7 @@ class LocalLayersTest {
         Experiment served = bowls(Experiment.federated(2, 2));
         refused(
                 "LocalLayers needs an algorithm that calls keepLocalLayers if its models are not the result of a mix, got Server,"
- + " which does not; leave out one of the two, or let step put the local layers back with"
+                        + " which does not; leave out one of the two, or let step put the local layers back with"
                         + " round.messages().keepLocalLayers(merged, own)",
                 () -> served.algorithm(new Server(0.5, false)));
         try (Run run = served.algorithm(new Server(0.5, true)).run(2)) {

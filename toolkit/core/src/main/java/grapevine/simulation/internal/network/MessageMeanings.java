@@ -111,8 +111,10 @@ public final class MessageMeanings {
         averaged++;
     }
 
-/** Notes a call with which a step on the matrix sends. */
-public void sending() { messages++; }
+    /** Notes a call with which a step on the matrix sends. */
+    public void sending() {
+        messages++;
+    }
 
     /** Notes an array of a message, which is given in words. */
     public void unclear(String message, Use use, Lack lack, Optional<NDArray> result) {
@@ -158,7 +160,8 @@ public void sending() { messages++; }
             if (plan.defendsAtServer() && !plan.consensus().promises().contains(Promise.OWN_LIKE_OTHERS))
                 return Optional.of(plan.consensus().getClass().getSimpleName());
         }
-        if (one.lack == Lack.REFERENCE || plan.served() || (one.lack == Lack.MEANING && messages == 1)) return Optional.empty();
+        if (one.lack == Lack.REFERENCE || plan.served() || (one.lack == Lack.MEANING && messages == 1))
+            return Optional.empty();
         if (one.lack != Lack.KIND && plan.forgesMessages() && (plan.phased() || one.use == Use.READ))
             return Optional.of("the attack");
         if (one.use == Use.READ)

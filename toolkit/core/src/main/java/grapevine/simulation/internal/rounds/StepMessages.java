@@ -208,7 +208,11 @@ public final class StepMessages implements Messages {
         meanings.models(((Algorithm.State) step.state).models());
         if (merge == Merge.INBOX
                 && declared.kinds().isEmpty()
-                && parts.stream().allMatch(A -> hasWidthOfModels(A.size() / step.clients.length) && !meanings.areGradients(A)) && !parts.isEmpty() && !declared.isRelativeToZero(0, parts.head()) && (declared.references().isEmpty() || parts.stream().allMatch(meanings::areModels)))
+                && parts.stream()
+                        .allMatch(A -> hasWidthOfModels(A.size() / step.clients.length) && !meanings.areGradients(A))
+                && !parts.isEmpty()
+                && !declared.isRelativeToZero(0, parts.head())
+                && (declared.references().isEmpty() || parts.stream().allMatch(meanings::areModels)))
             return declared.of(
                     Collections.nCopies(parts.size(), MessageKind.MODEL).toArray(MessageKind[]::new));
         if (!declared.references().isEmpty() || parts.stream().noneMatch(this::isNoModel)) return declared;
@@ -223,12 +227,14 @@ public final class StepMessages implements Messages {
         return meanings.areGradients(A) || meanings.isNumber(A.size() / step.clients.length);
     }
 
-private boolean hasWidthOfModels(long size) { return size == plan.task().layout().size(); }
+    private boolean hasWidthOfModels(long size) {
+        return size == plan.task().layout().size();
+    }
 
     /** Clients are about to send. */
     void beginPhase() {
         calls.uploaded = true;
- meanings.sending();
+        meanings.sending();
         network.beginPhase();
     }
 
@@ -295,7 +301,13 @@ private boolean hasWidthOfModels(long size) { return size == plan.task().layout(
             if (use == MessageMeanings.Use.AVERAGED) meanings.unclear(words, use, Lack.REFERENCE, result);
         } else
             meanings.unclear(
-                    words, use, component(step.state, A).isPresent() || (use != MessageMeanings.Use.AVERAGED && !hasWidthOfModels(size)) ? Lack.MEANING_OF_OTHER : Lack.MEANING, result);
+                    words,
+                    use,
+                    component(step.state, A).isPresent()
+                                    || (use != MessageMeanings.Use.AVERAGED && !hasWidthOfModels(size))
+                            ? Lack.MEANING_OF_OTHER
+                            : Lack.MEANING,
+                    result);
     }
 
     private NDList mixed(NDList parts, MessageRules rules) {
@@ -400,8 +412,9 @@ private boolean hasWidthOfModels(long size) { return size == plan.task().layout(
                     && rules.spec().reference(part, A).isEmpty()
                     && use == MessageMeanings.Use.READ
                     && (plan.channel().compress() != null || plan.measuresUpdates() || plan.attackers() != null);
-            boolean answered = calls.names.contains(List.of(rules.spec().name(), true)); // so it is a version of the server's model
- if (open && (answered || meanings.isRowOfModels(A, row))) meanings.sent(true);
+            boolean answered = calls.names.contains(
+                    List.of(rules.spec().name(), true)); // so it is a version of the server's model
+            if (open && (answered || meanings.isRowOfModels(A, row))) meanings.sent(true);
             else if (calls.noted.add(List.of(words, use, part, A.size(), A.getDataType())))
                 note(words, rules.spec(), part, A, A.size(), use, Optional.empty());
         }
