@@ -37,11 +37,19 @@ class Case:
         return all(any(re.fullmatch(pattern, trait) for trait in self.now["traits"]) for pattern in patterns)
 
     def changes_only(self, *parts: str) -> bool:
-        before, now = self.before["result"], self.now["result"]
-        return all(before.get(part) == now.get(part) for part in {*before, *now} - set(parts))
+        """Whether all other parts are the same, in a new run and in the one that the release has saved."""
+        before = self.before["result"]
+        return all(before.get(part) == now.get(part) for now in self.results() for part in {*before, *now} - set(parts))
+
+    def results(self) -> list[dict[str, Any]]:
+        result = self.now["result"]
+        return [result] if "refusal" in result else [result, self.now.get("resumed") or result]
 
     def calls(self, pattern: str) -> bool:
         return re.search(pattern, self.now.get("call", "")) is not None
+
+    def refuses(self, words: str) -> bool:
+        return words in self.now["result"].get("refusal", "")
 
     def says(self, words: str) -> bool:
         return any(words in line for line in self.now["warnings"])
@@ -51,22 +59,46 @@ class Case:
 CORRECTIONS: dict[str, Callable[[Case], bool]] = {
     "exchanges are computed when they begin": lambda case: case.has("shipped", "pairs", "timed"),
     "active learning scores with the model that it has received": lambda case: case.calls("FederatedActiveLearning"),
+    "a message whose kind matters has to declare it": lambda case: case.refuses("needs to know what"),
+    "an attack on models needs models": lambda case: case.refuses("an attack on models needs"),
+    "an attack at a server forges updates": lambda case: case.has("server", "attack"),
+    "messages that are sent again are counted": lambda case: (
+        case.has("compression", "drop|damage|churn|crash|random edges|pairs") and case.changes_only("bytes", "time")
+    ),
+    "a server's client that leaves has downloaded": lambda case: (
+        case.has("server", "churn") and case.changes_only("bytes", "messages", "time")
+    ),
+    "a client that misses the first round sends in full": lambda case: (
+        case.has("graph", "churn|random edges") and case.calls("TopK|Choco") and case.changes_only("models", "bytes", "time")
+    ),
+    "a dropped upload undoes no work, and is acknowledged": lambda case: case.has("server", "drop"),
+    "each phase has faults of its own": lambda case: case.has("drop") and case.calls("GradientTracking|KlAdam|EuclideanAdam|DFedSam|Fzoos"),
+    "push-sum's dropped shares arrive later": lambda case: case.has("drop") and case.calls("PushSum"),
+    "an overtaken or damaged message is added as it arrives, which rounds differently": lambda case: (
+        case.has("reorder|damage") and (case.changes_only("models") or case.calls("TopK|Choco"))
+    ),
+    "named messages and those to single neighbours are treated like others": lambda case: (
+        case.has("compression|attack") and case.calls("INBOX|PERIODIC|UPLOADS|RelaySum|SybilWall")
+    ),
+    "a server's references are models that it has": lambda case: (
+        (case.has("server", "compression") and case.calls("FoolsGold|Dimat")) or case.has("server", "local layers", "defence")
+    ),
+    "local layers are checked in the first round with an upload": lambda case: (
+        case.has("server", "churn") and case.refuses("LocalLayers needs")
+    ),
 }
 # Patterns, and what replaces them in both warnings before these are compared.
 REWORDED: dict[str, str] = {
     r".*(had no effect|not set the number of steps), since \S+ has called (neither me\.steps|none of local).*": "",
+    r".*(does not say what|mixes several arrays without their kinds|counts too few bytes).*": "",
 }
 
 
 def verdict(case: Case) -> str:
-    """The name of a correction, "equal" or UNEXPLAINED. A run that the release has saved goes on as it would have."""
-    before, now = case.before["result"], case.now["result"]
-    refused = "refusal" in now
-    if not refused and "refusal" not in before and case.now.get("resumed", before) != before:
-        return UNEXPLAINED
-    if before != now:
+    """The name of a correction, "equal" or UNEXPLAINED. A run that the release has saved has to go on alike."""
+    if not case.changes_only():
         return next((name for name, explains in CORRECTIONS.items() if explains(case)), UNEXPLAINED)
-    return "equal" if refused or _warnings(case.before) == _warnings(case.now) else UNEXPLAINED
+    return "equal" if "refusal" in case.now["result"] or _warnings(case.before) == _warnings(case.now) else UNEXPLAINED
 
 
 def _warnings(outcome: dict[str, Any]) -> set[str]:

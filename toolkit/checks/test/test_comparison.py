@@ -21,14 +21,15 @@ class ComparisonTest(unittest.TestCase):
     def test_any_other_number_of_a_shipped_algorithm_fails(self):
         self.assertEqual("equal", verdict(case()))
         for part in RESULT:
-            self.assertEqual(UNEXPLAINED, verdict(case(["shipped", "pairs", "timed", "data"], **{part: 9})))
+            self.assertEqual(UNEXPLAINED, verdict(case(["shipped", "graph", "timed", "data"], **{part: 9})))
 
     @mock.patch.dict(CORRECTIONS, {"a longer loop has new mini-batches": longer_loop}, clear=True)
     def test_a_correction_explains_only_what_it_changes(self):
         traits = ["typed LONG_LOOP", "data"]
         self.assertEqual("a longer loop has new mini-batches", verdict(case(traits, models=9)))
         self.assertEqual(UNEXPLAINED, verdict(case(traits, models=9, bytes=9)))
-        self.assertEqual(UNEXPLAINED, verdict(case(traits, models=9, resumed=RESULT | {"models": 9})))
+        self.assertEqual(UNEXPLAINED, verdict(case(traits, models=9, resumed=RESULT | {"bytes": 9})))
+        self.assertEqual(UNEXPLAINED, verdict(case(resumed=RESULT | {"models": 9})))
 
     @mock.patch.dict(REWORDED, {r"has had no effect, since (\w+) has sent": r"has no effect, since \1 sends"}, clear=True)
     def test_a_warning_may_be_reworded_but_not_lost(self):

@@ -241,7 +241,7 @@ class ByzantineLawTest {
         long seed = EXTREME.indexOf(attack); // chooses the attackers
         try (Run run = defence.data(blobs)
                 .model("softmax")
-                .attack(F, attack)
+                .attack(F, defence.toString().contains("ParallelSgd") ? attack.onUpdates() : attack)
                 .seed(seed)
                 .evaluateEvery(8)
                 .run(8)) {

@@ -43,6 +43,15 @@ record Equivalence(Scenario scenario) {
         return apart.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", apart.values()) + ".");
     }
 
+    boolean isRefusedByOnlyOne(Algorithm<?> one, Algorithm<?> other) {
+        return isRefusedBy(one) != isRefusedBy(other);
+    }
+
+    private boolean isRefusedBy(Algorithm<?> algorithm) {
+        Course course = run(algorithm);
+        return course.rounds.isEmpty() && course.failure.orElseThrow() instanceof IllegalArgumentException;
+    }
+
     /** The two numbers that are farthest apart, unless rounding explains that. Networks learn in float32. */
     private Optional<String> difference(double[] one, double[] other) {
         if (one.length != other.length) return Optional.of(one.length + " and " + other.length + " numbers");

@@ -62,7 +62,8 @@ public final class Findings {
 
     private String text() {
         StringBuilder text = new StringBuilder(broken.isEmpty() ? "yes  " : "no   ").append(law);
-        text.append(" (" + tried + " experiments tried" + (refused > 0 ? ", " + refused + " more refused)" : ")"));
+        text.append(" (" + tried + (tried == 1 ? " experiment tried" : " experiments tried")
+                + (refused > 0 ? ", " + refused + " more refused)" : ")"));
         broken.forEach((calls, why) -> text.append("\n     " + calls + Laws.indented(why)));
         return text.toString();
     }

@@ -6,6 +6,7 @@ import grapevine.core.Records;
 import grapevine.core.internal.FailedChecks;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -93,15 +94,20 @@ public final class Laws {
      *
      * <p>Eight clients run both on a graph and with a server, under faults, compression, attacks, defences, deadlines,
      * asynchrony and training options. After each round, the models, the tested model, the metrics, the bytes, the
-     * messages and the time must agree up to rounding. An option that only one of them refuses is listed too. That takes
+     * messages and the time must agree up to rounding. An option that only one of them refuses is listed too, but a network that only one accepts is left out. That takes
      * some ten seconds.
      */
     public static Findings same(Algorithm<?> one, Algorithm<?> other) {
         Trial first = Trial.of(required("same(one, other)", one)),
                 second = Trial.of(required("same(one, other)", other));
+        List<List<Scenario>> all = Scenario.of(new Trial(one, first.network(), first.data() || second.data())),
+                common =
+                        all.stream()
+                                .filter(network -> !new Equivalence(network.get(0)).isRefusedByOnlyOne(one, other))
+                                .toList();
         return new Findings(
                 "the two algorithms are the same",
-                Scenario.of(new Trial(one, first.network(), first.data() || second.data())),
+                common.isEmpty() ? all : common,
                 scenario -> new Equivalence(scenario).broken(one, other));
     }
 

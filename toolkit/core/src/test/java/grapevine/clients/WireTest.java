@@ -27,6 +27,8 @@ import grapevine.core.Server;
 import grapevine.fixtures.Phased;
 import grapevine.fixtures.StepAlgorithm;
 import grapevine.graph.GraphSequence;
+import grapevine.graph.LazyWeights;
+import grapevine.graph.RandomEdges;
 import grapevine.graph.Topology;
 import grapevine.metrics.ClientTraffic;
 import grapevine.tasks.Agreement;
@@ -226,6 +228,23 @@ class WireTest {
                 .run(400)) {
             for (double[] model : run.models()) assertArrayEquals(new double[] {3, 1, 3, 2}, model, 1e-6);
         }
+    }
+
+    @Test
+    void aClientThatHasLostItsNeighboursStillGetsTheirDelayedDifferences() {
+        Phased each = new Phased(all -> {
+            all.clients(me ->
+                    me.neighbors().forEach(j -> me.sendTo(j, "model", me.model().weights())));
+            all.clients(me ->
+                    me.model().set(me.inbox("model").weightedMean(me.model().weights())));
+        });
+        Experiment changing = Experiment.ring(6)
+                .task(Agreement.from(0, 0, 0, 0, 0, 12))
+                .mixing(new LazyWeights())
+                .graphs(new RandomEdges(0.5))
+                .channel(c -> c.delay(1));
+        double[][] models = changing.algorithm(each).run(12).models();
+        assertEquals(12, Arrays.stream(models).mapToDouble(x -> x[0]).sum(), 1e-9);
     }
 
     @Test

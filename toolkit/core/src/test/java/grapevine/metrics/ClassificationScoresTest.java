@@ -12,6 +12,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import grapevine.Experiment;
 import grapevine.Run;
+import grapevine.attacks.LabelFlip;
 import grapevine.data.Digits;
 import grapevine.data.HeldOut;
 import java.io.IOException;
@@ -104,6 +105,21 @@ class ClassificationScoresTest {
             assertEquals(few, resumed.experiment());
             assertEquals(Double.NaN, resumed.value("auc"));
             assertEquals(run.run(2).value("f1"), resumed.run(2).value("f1"));
+        }
+    }
+
+    @Test
+    void anHonestClientIsScoredBesideAttackers() {
+        try (Run run = Experiment.ring(4)
+                .data(new Digits(200, 100, 0))
+                .model("softmax")
+                .gossipSgd(0.1)
+                .attack(1, new LabelFlip().by(0))
+                .run(3)) {
+            double[] ofHonest = run.history().last().values().get("accuracy");
+            for (int client = 1; client < 4; client++)
+                assertEquals(ofHonest[client - 1], run.scores(client).accuracy(), 1e-6);
+            refused("scores(client) needs an honest client, got 0, which attacks", () -> run.scores(0));
         }
     }
 

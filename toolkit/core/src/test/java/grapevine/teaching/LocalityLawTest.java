@@ -10,6 +10,7 @@ import grapevine.core.Algorithm;
 import grapevine.core.ClientAlgorithm;
 import grapevine.core.Federation;
 import grapevine.core.Round;
+import grapevine.fixtures.Phased;
 import grapevine.fixtures.SmallTasks;
 import grapevine.fixtures.TestSize;
 import java.util.List;
@@ -120,5 +121,12 @@ class LocalityLawTest {
             }
         }
         assertTrue(Laws.locality(new Refuses()).broken().get("ring(8)").contains("never"));
+    }
+
+    @Test
+    void aServerHasNoStatisticsOfClientsThatHaveSentNothing() {
+        Findings findings =
+                Laws.locality(new Phased(all -> all.clients(me -> me.model().train(0.1))));
+        assertTrue(findings.hold(), findings::toString);
     }
 }

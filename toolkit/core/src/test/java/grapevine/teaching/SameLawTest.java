@@ -1,11 +1,11 @@
 package grapevine.teaching;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.ndarray.NDArray;
 import grapevine.algorithms.FedAvg;
+import grapevine.algorithms.FedProx;
 import grapevine.algorithms.GossipSgd;
 import grapevine.algorithms.GradientTracking;
 import grapevine.core.Algorithm;
@@ -185,9 +185,8 @@ class SameLawTest {
     }
 
     @Test
-    void aNetworkThatOnlyOneRefusesIsListed() {
-        Findings findings = Laws.same(new Served(RATE), new GossipSgd(RATE));
-        assertFalse(findings.hold());
-        assertTrue(findings.broken().get("ring(8)").startsWith("Only the second runs."), findings::toString);
+    void aNetworkThatOnlyOneAcceptsIsLeftOut() {
+        Findings findings = Laws.same(new FedProx(RATE, 0), new FedAvg(RATE));
+        assertTrue(findings.hold(), findings::toString);
     }
 }

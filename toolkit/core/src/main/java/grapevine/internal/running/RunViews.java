@@ -52,9 +52,15 @@ public record RunViews(Runner run, Object experiment) {
     }
 
     public ClassificationReport report(String call, int client) {
-        requireHonest(call);
         run.requireClient(call, client);
-        return report(call, now -> now.usedBy(client, now.models().get(client).expandDims(0)));
+        return report(call, now -> {
+            int row = IntStream.range(0, (int) now.models().size(0))
+                    .filter(one -> now.client(one) == client)
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            call + " needs an honest client, got " + client + ", which attacks"));
+            return now.usedBy(row, now.models().get(row).expandDims(0));
+        });
     }
 
     /** Scores the mean model, or the algorithm's {@code predict} if that gives the same for all tested clients. */

@@ -15,16 +15,19 @@ import java.util.function.IntFunction;
  *
  * @param sent what each client has sent under the name, by its receiver
  * @param inbox gives the messages of a receiver
- * @param mixed the mean of each part with a row for each client, if all have sent to all neighbours alike
+ * @param mixed present if all have sent to all neighbours alike
  * @param defence empty if none applies
  */
 record DeliveredMessages(
         List<MessageKind> kinds,
         Map<Integer, Map<Integer, OutgoingMessage>> sent,
         IntFunction<List<Message>> inbox,
-        Optional<NDList> mixed,
+        Optional<Mix> mixed,
         Optional<Defence> defence) {
     static final DeliveredMessages NONE = plain(receiver -> List.of());
+
+    /** Each part before and after it was averaged, with a row for each client. */
+    record Mix(NDList own, NDList means) {}
 
     /** Merges one part of some messages. */
     interface Defence {

@@ -160,6 +160,11 @@ record PartyInbox(RoundParty party, String name, DeliveredMessages delivered) im
         PhaseArrays.given("weightedMean(own)", own);
         if (isMixed() && delivered.sentBy(party.id).iterator().next().parts.equals(new NDList(own)))
             return weightedMean();
+        if (party.plan.channel().delay() > 0
+                && delivered.sentBy(party.id).isEmpty()
+                && !weighsNothing(single())
+                && delivered.mixed().isPresent())
+            return withDelayedDifferences(own, delivered.mixed().orElseThrow());
         return weighsNothing(single())
                 ? own
                 : only(
@@ -167,9 +172,17 @@ record PartyInbox(RoundParty party, String name, DeliveredMessages delivered) im
                         "call weightedMeans()");
     }
 
+    /** The rule of {@code delay(k)} for a client that has no neighbours now, and so has sent nothing. */
+    private NDArray withDelayedDifferences(NDArray own, DeliveredMessages.Mix mix) {
+        int row = party.round.router("inbox(name)").row(party.id);
+        NDArray mean = RowCopies.view(only(mix.means(), "call weightedMeans()"), row, party.manager());
+        return own.add(
+                mean.sub(RowCopies.view(mix.own().head(), row, party.manager())).reshape(own.getShape()));
+    }
+
     @Override
     public NDList weightedMeans() {
-        if (isMixed()) return rowsOf(delivered.mixed().orElseThrow());
+        if (isMixed()) return rowsOf(delivered.mixed().orElseThrow().means());
         List<Message> all = arrived();
         if (atServer()) {
             if (!party.round.router("inbox(name)").clientsHaveRun())

@@ -153,7 +153,11 @@ final class PipelineCall {
                                     part -> mixed.sent().orElseThrow().get(part).get(router.row(one.sender.id))));
 
         return new DeliveredMessages(
-                kinds(), sent, client -> inbox(mixed, client), Optional.of(mixed.rows()), defenceOfClients());
+                kinds(),
+                sent,
+                client -> inbox(mixed, client),
+                Optional.of(new DeliveredMessages.Mix(parts, mixed.rows())),
+                defenceOfClients());
     }
 
     private Map<Integer, Layout> layouts(OutgoingMessage one) {

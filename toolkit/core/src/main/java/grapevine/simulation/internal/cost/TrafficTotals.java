@@ -92,6 +92,11 @@ public final class TrafficTotals {
         return counts;
     }
 
+    /** False if the client is known never to have sent a message. */
+    public boolean mayHaveSent(int client) {
+        return counts == null || ofClients()[SENT][client] > 0;
+    }
+
     public void check(double[][] saved) {
         SavedRunChecks.requireFit(
                 saved == null

@@ -23,6 +23,6 @@ final class Uploaders {
             run.decide(rounds).delivery().arrivalsAt(0).forEach(arrived::set);
         return run.round() == 0
                 ? IntStream.range(0, run.plan.clients())
-                : IntStream.of(arrived.stream().toArray());
+                : IntStream.of(arrived.stream().filter(run.traffic::mayHaveSent).toArray());
     }
 }
