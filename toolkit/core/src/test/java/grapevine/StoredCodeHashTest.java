@@ -127,12 +127,12 @@ class StoredCodeHashTest {
             delimiter = '|',
             textBlock =
                     """
-            cell       | both                 | 7711a0ec/cell 0.5.0/cell 0.6.0/cell 0.7.0/cell
-            0.6.0-cell | sweepOf(withOwnCode) | 0.6.0/own-code 0.7.0/own-code
-            0.6.0-cell 0.7.0-cell | sweepOf(byClient) | 0.7.0/by-client
+            cell       | both                 | 0 | 7711a0ec/cell 0.5.0/cell 0.6.0/cell 0.7.0/cell
+            0.6.0-cell | sweepOf(withOwnCode) | 2 | 0.6.0/own-code 0.7.0/own-code
+            0.6.0-cell 0.7.0-cell | sweepOf(byClient) | 0 | 0.7.0/by-client
             """)
     void runsUnderAnOldHashAreReusedAndStoredUnderTodays(
-            String scripts, String typed, String folders, @TempDir Path folder) throws IOException {
+            String scripts, String typed, int corrected, String folders, @TempDir Path folder) throws IOException {
         assumeTrue(Runtime.version().feature() == 17, "needs Java 17: the files hold hashes of its compiler's code");
         try (StoredCells cells = new StoredCells(scripts.split(" "))) {
             Sweep sweep = cells.value(Sweep.class, typed);
@@ -142,10 +142,11 @@ class StoredCodeHashTest {
                 Path saved = Files.createTempDirectory(folder, "").resolve("sweep.json"),
                         again = folder.resolve("again.csv");
                 Files.copy(StoredFiles.file(release, "sweep.json"), saved);
-                assertEquals(0, sweep.saveTo(saved).run(2).computed(), release);
+                // Those with requests or acknowledgements now count more bytes, and are computed again.
+                assertEquals(corrected, sweep.saveTo(saved).run(2).computed(), release);
                 assertTrue(keys(saved).containsAll(keys(today)), release);
                 assertEquals(
-                        0,
+                        corrected,
                         sweep.reuse(StoredFiles.file(release, "published.csv"))
                                 .run(2)
                                 .publish(again)

@@ -78,7 +78,7 @@ class StoredFilesTest {
     private static final Set<String> GUESSES = Set.of("sendsModels", "guesses", "doubts");
 
     /** The calls of jobs that have other faults, bytes or compressed copies than in their release. Jobs name no rules. */
-    private static final String OTHER_MESSAGES = ".*(Clocks.*compute|Pulled|ServerInbox).*";
+    private static final String OTHER_MESSAGES = ".*(Clocks.*compute|Pulled|ServerInbox|drop.*Scaffold).*";
 
     private static final Map<List<String>, StoredCells> NOTEBOOKS = new HashMap<>();
 
