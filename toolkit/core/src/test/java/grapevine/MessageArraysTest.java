@@ -1,5 +1,6 @@
 package grapevine;
 
+import static grapevine.core.MessageKind.MODEL;
 import static grapevine.core.MessageKind.SHARES;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -19,6 +20,8 @@ import grapevine.channel.ConstantTime;
 import grapevine.channel.Quantized;
 import grapevine.channel.TopK;
 import grapevine.core.Algorithm;
+import grapevine.core.MessageKind;
+import grapevine.core.MessageReference;
 import grapevine.core.Messages;
 import grapevine.core.Messages.Message;
 import grapevine.core.Round;
@@ -30,6 +33,7 @@ import grapevine.machine.internal.fusion.Fusion;
 import grapevine.tasks.Quadratic;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -99,14 +103,18 @@ class MessageArraysTest {
             NDArray X = (careless ? state.models() : Fusion.read(state.models())).mul(0.5);
             List<List<Message>> inboxes = new ArrayList<>();
             if (served) {
-                List<Message> uploads = messages.named("model").toServer(i -> new NDList(X.get(i)));
+                List<Message> uploads = messages.named("model", MODEL).toServer(i -> new NDList(X.get(i)));
                 NDArray sum = sum(X.get(0).zerosLike(), uploads);
                 inboxes.addAll(messages.named("model").fromServer(i -> new NDList(sum)));
-            } else inboxes.addAll(messages.named("model").send((i, j) -> new NDList(X.get(i))));
+            } else inboxes.addAll(messages.named("model", MODEL).send((i, j) -> new NDList(X.get(i))));
             NDArray Y = round.local().t() % 3 == 1
                     ? X.duplicate()
-                    : messages.named("mean").mix(X);
-            Y = Y.add(messages.named("shares", SHARES).mix(X));
+                    : messages.named("mean", MODEL)
+                            .relativeTo(MessageReference.LAST_EXCHANGE)
+                            .mix(X);
+            Y = Y.add(messages.named("shares", SHARES)
+                    .relativeTo(MessageReference.ZERO)
+                    .mix(X));
             if (careless) X.muli(0);
             NDList rows = new NDList();
             for (List<Message> inbox : inboxes) rows.add(sum(Y.get(rows.size()), inbox));
@@ -141,8 +149,11 @@ class MessageArraysTest {
                     m.create(7),
                     m.create(new int[] {1, 2, 3, 4}, new Shape(2, 1, 2)),
                     m.create(new double[] {1, 2, 3, 4, 5, 6}, new Shape(2, 3)).transpose());
+            MessageKind[] kinds =
+                    Collections.nCopies(parts.size(), MessageKind.VALUES).toArray(MessageKind[]::new);
             double sum = 0;
-            for (List<Message> inbox : round.messages().named("a \"name\"/ü").send((i, j) -> parts))
+            for (List<Message> inbox :
+                    round.messages().named("a \"name\"/ü", kinds).send((i, j) -> parts))
                 for (Message message : inbox)
                     for (int k = 0; k < parts.size(); k++) {
                         NDArray part = message.parts().get(k);

@@ -336,10 +336,11 @@ public class MessageKindsTest {
                                         .timing(t -> t.link(new Stragglers(new ConstantTime(1), 100, 3))),
                                 10)
                         .time());
-        // 16 bytes and two bounds go up, and 16 doubles come back.
+        // The server lacks the clients' starts, which go up whole. Then 16 bytes and two bounds do. 16 doubles come
+        // back.
         assertEquals(
-                4 * (32 + 128),
-                last(SERVER.task(new Agreement(4, 16)).channel(c -> c.compress(new Quantized(8))), 1)
+                4 * (128 + 128) + 4 * (32 + 128),
+                last(SERVER.task(new Agreement(4, 16)).channel(c -> c.compress(new Quantized(8))), 2)
                         .bytes());
         assertEquals(0.25 + 3, last(linked.availability(a -> a.crash(1, 0)), 4).time());
         assertThrows(IllegalStateException.class, () -> linked.availability(a -> a.split(1, 99_999, 0))

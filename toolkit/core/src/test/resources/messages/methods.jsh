@@ -98,7 +98,13 @@ void costs(Experiment e, int rounds, long messages, long bytes) {
     long d = 7850;
     costs(small(Topology.ring(8)).algorithm(new TokenGossip(0.03, 3)), 30, 80, 80 * 4 * d);
     assertEquals(25, small(Topology.ring(8)).algorithm(new TokenGossip(0.03, 1)).asynchronous().run(25).history().last().messages());
-    costs(small(Topology.complete(20)).algorithm(new Dac(0.03, 2, 30)), 20, 1600, 800 * (1 + 4 * d));
+    for (double q : new double[] {0, 0.3}) {  // of 800 requests of one byte, those that arrive are answered
+        Run dac = small(Topology.complete(20)).algorithm(new Dac(0.03, 2, 30)).channel(c -> c.drop(q)).run(20);
+        long answers = dac.history().last().messages() - 800;
+        assertEquals(800 * (1 - q), answers, 3 * Math.sqrt(800 * q * (1 - q)));
+        assertEquals(800 + answers * 4 * d, dac.history().last().bytes());
+        assertTrue(dac.value("loss") < dac.history().rows().get(0).mean("loss"));
+    }
     costs(small(Topology.ring(5)).algorithm(new DisPfl(0.03)), 10, 100, 100 * (4 * d * 3 / 5 + d));
 
     Run decor = small(Topology.ring(4)).algorithm(new Decor(0.03, 1)).channel(c -> c.staleness(2)).run(5);

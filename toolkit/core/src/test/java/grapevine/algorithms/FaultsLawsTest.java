@@ -25,7 +25,6 @@ import grapevine.simulation.Simulation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -225,10 +224,10 @@ class FaultsLawsTest {
         assertTrue(SmallTasks.farthest(new double[][] {SmallTasks.mean(after)}, SmallTasks.mean(start)) > 1e-3);
     }
 
-    /** Of all shares that push-sum hands out none gets lost where they are late, overtaken, or wait for who is away. */
+    /** Of all shares that push-sum hands out none gets lost where they are late, overtaken, dropped, or wait for who is away. */
     @Test
     @Tag("slow")
-    void pushSumKeepsTheMeanButWhereSharesAreLostOrCountedTwice() {
+    void pushSumKeepsTheMeanButWhereSharesAreCountedTwice() {
         int[][] links = {{0, 1}, {1, 2}, {2, 3}, {3, 4}, {4, 5}, {5, 6}, {6, 7}, {7, 0}, {0, 2}, {0, 4}, {3, 6}};
         MixingMatrix P = MixingMatrix.columnStochastic(Topology.directed(links));
         double[][] start = SmallTasks.random(N, 1);
@@ -238,11 +237,10 @@ class FaultsLawsTest {
         assertTrue(SmallTasks.farthest(pushed(P, start, SmallTasks.Network.of(overtaken.delay(2))), mean) < 1e-9);
         assertTrue(SmallTasks.farthest(pushed(P, start, SmallTasks.Network.of(CHURN)), mean) < 1e-9);
         assertTrue(SmallTasks.farthest(pushed(P, start, saying(new Quantized(8))), mean) < 0.05);
-        for (Channel leaky : List.of(new Channel().drop(0.2), new Channel().duplicate(0.2))) {
-            double[][] after = pushed(P, start, SmallTasks.Network.of(leaky));
-            assertTrue(SmallTasks.farthest(after, after[0]) < 1e-9, "all agree");
-            assertTrue(SmallTasks.farthest(after, mean) > 1e-3, "on something else");
-        }
+        assertTrue(SmallTasks.farthest(pushed(P, start, SmallTasks.Network.of(new Channel().drop(0.2))), mean) < 1e-9);
+        double[][] after = pushed(P, start, SmallTasks.Network.of(new Channel().duplicate(0.2)));
+        assertTrue(SmallTasks.farthest(after, after[0]) < 1e-9, "all agree");
+        assertTrue(SmallTasks.farthest(after, mean) > 1e-3, "on something else");
     }
 
     private static double[][] pushed(MixingMatrix P, double[][] start, SmallTasks.Network channel) {

@@ -56,12 +56,15 @@ final class Invariances {
     }
 
     static String neutral(Case drawn, Option option) {
-        // lossless compression still changes the bytes, and with them the order of pairwise exchanges
-        String replaced = option.name().equals("compress") ? "compress|bandwidth" : option.name();
+        // lossless compression still changes the bytes, and with them the order of pairwise exchanges,
+
+        // and so do the acknowledgements of messages that may be dropped
+        boolean otherBytes = option.name().matches("compress|drop");
+        String replaced = otherBytes ? option.name() + "|bandwidth" : option.name();
         Case c = drawn.without(other -> other.name().matches(replaced)), with = c.with(option);
         if (Trial.of(with).refused() || Trial.of(c).refused()) return "refused";
         Outcome plain = Trial.of(c).outcome(), other = Trial.of(with).outcome();
-        double distance = option.name().equals("compress") ? plain.modelDistance(other) : plain.distance(other);
+        double distance = otherBytes ? plain.modelDistance(other) : plain.distance(other);
         if (distance <= rounding(c)) return "same";
         if (Stream.of(c, with)
                 .flatMap(one -> Trial.of(one).warnings().stream())

@@ -178,7 +178,7 @@ public record MessageRules(RunPlan plan, MessageSpec spec, Merge merge, Optional
     boolean resends(NDList parts) {
         return IntStream.range(0, parts.size())
                 .anyMatch(part -> compresses(part, parts.get(part), false)
-                        && (remembers(part) || route() == Route.COUNTED_SHARES));
+                        && (remembers(part) || (merge != Merge.INBOX && route() == Route.COUNTED_SHARES)));
     }
 
     /**

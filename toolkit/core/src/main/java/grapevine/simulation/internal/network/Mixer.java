@@ -183,8 +183,15 @@ public final class Mixer {
                 merged.add(arrival.links().average(arrival.received().get(part)));
                 continue;
             }
+            NDArray all = arrival.received().get(part);
             Optional<NDArray> centre = rules.needsCentre()
-                    ? exchange.serverReferences().centre(encoded.id(), part, parts, rules)
+                    ? exchange.serverReferences()
+                            .centre(
+                                    encoded.id(),
+                                    part,
+                                    parts,
+                                    rules,
+                                    () -> Rows.some(all, exchange.contributing().toArray(), all.getManager()))
                     : Optional.empty();
             if (centre.isEmpty() && rules.merge() == MessageRules.Merge.AVERAGE) return Optional.empty();
             merged.add(defended(arrival, part, centre));

@@ -4,6 +4,7 @@ import static grapevine.core.Records.require;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
+import ai.djl.ndarray.types.Shape;
 import grapevine.checkpoint.internal.SavedNetwork.StoreKey;
 import grapevine.checkpoint.internal.SavedNetwork.Use;
 import grapevine.core.MessageKind;
@@ -11,12 +12,14 @@ import grapevine.core.MessageReference;
 import grapevine.machine.Windows;
 import grapevine.machine.internal.fusion.Fusion;
 import grapevine.simulation.internal.Rows;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * The references of an exchange with a server, which its defence and compressed uploads read too. Each is something that
@@ -72,8 +75,11 @@ final class ServerReferences extends ModelReferences {
     /**
      * The row around which a server's defence merges a part: its reference, which for a model is the server's. Empty if
      * the server has no model for the array of a {@code mix(A)}.
+     *
+     * @param uploads gives the rows that have arrived, whose median is the centre if clients began at different models
+     *
      */
-    Optional<NDArray> centre(MessageId id, int part, NDList parts, MessageRules rules) {
+    Optional<NDArray> centre(MessageId id, int part, NDList parts, MessageRules rules, Supplier<NDArray> uploads) {
         NDArray A = Fusion.read(parts.get(part));
         Optional<NDArray> given = givenRows(part, A, rules);
         if (given.isPresent()) return given.map(R -> R.get(Rows.at(0)));
@@ -84,10 +90,21 @@ final class ServerReferences extends ModelReferences {
         if (!rules.spec().isRelativeToZero(part, A)) {
             centredModels |= alone;
             NDArray model = exchange.run.localColumns().shared(exchange.run.serverModel(A.getManager()));
-            if (model.size(1) == A.size(1) && (!alone || exchange.plan.endsWithExchange())) return Optional.of(model);
+            if (model.size(1) == A.size(1) && (!alone || exchange.plan.endsWithExchange()))
+                return Optional.of(Windows.equalRows(start()) ? model : median(uploads.get()));
             if (alone) return Optional.empty();
         }
         return Optional.of(A.get(Rows.at(0)).zerosLike());
+    }
+
+    private static NDArray median(NDArray uploads) {
+        double[] numbers = Rows.doubles(uploads), median = new double[(int) uploads.size(1)];
+        int rows = (int) uploads.size(0);
+        Arrays.setAll(median, k -> IntStream.range(0, rows)
+                .mapToDouble(row -> numbers[row * median.length + k])
+                .sorted()
+                .toArray()[rows / 2]);
+        return uploads.getManager().create(median, new Shape(1, median.length)).toType(uploads.getDataType(), false);
     }
 
     /** The server sends a client a message, whose models later uploads are relative to. */
