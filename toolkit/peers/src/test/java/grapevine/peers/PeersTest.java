@@ -27,7 +27,6 @@ import grapevine.inference.TrainedModel;
 import grapevine.privacy.DpSgd;
 import grapevine.tasks.Models;
 import grapevine.tasks.Quadratic;
-import grapevine.training.ClassWeights;
 import grapevine.training.Momentum;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -254,7 +253,6 @@ class PeersTest {
                         BOWLS.gossipUntil(0.1), "a fixed number of exchanges",
                         BOWLS.checkpointEvery(5, Path.of("never.run")), "to keep their own checkpoints",
                         DIGITS.centralized(), "several clients, got centralized()",
-                        
                         DIGITS.model(() -> Models.softmax(10)),
                                 "experiments of records, which can be sent, got a lambda")
                 .forEach((experiment, needed) -> {

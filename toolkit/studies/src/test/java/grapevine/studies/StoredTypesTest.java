@@ -38,7 +38,8 @@ import org.junit.jupiter.api.Test;
 class StoredTypesTest {
     private static final Path STORED = Path.of("../core/src/test/resources/stored");
     private static final String NEVER_WRITTEN = "grapevine.internal.settings.EarlierQuasiGlobalMomentum;";
-    private static final Set<String> SKIPPED_BY_GSON = Set.of("pattern", "sendsModels", "guesses", "doubts", "irregular", "tunedByEarlierRule", "withoutTrials");
+    private static final Set<String> SKIPPED_BY_GSON =
+            Set.of("pattern", "sendsModels", "guesses", "doubts", "irregular", "tunedByEarlierRule", "withoutTrials");
     private static final JavaClasses SHIPPED = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("grapevine");
@@ -113,7 +114,8 @@ class StoredTypesTest {
         assertTrue(lines.size() > 100, "the lists of the releases are in " + STORED);
         assertTrue(Files.exists(STORED.resolve("0.7.0/records.txt")), "the last release has a list");
         return lines.stream()
-                .filter(line -> !line.startsWith(NEVER_WRITTEN) && !line.matches(".*AlgorithmUsage\\$(Doubt|Guessed);.*"))
+                .filter(line ->
+                        !line.startsWith(NEVER_WRITTEN) && !line.matches(".*AlgorithmUsage\\$(Doubt|Guessed);.*"))
                 .map(line -> List.of(line.split("; ", -1)))
                 .toList();
     }

@@ -33,6 +33,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -136,7 +137,7 @@ final class MessageRouter {
                 "arrived(name) needs the name of its upload from an earlier phase of this round, got \""
                         + Quoted.of(String.valueOf(name)) + '"');
         if (plan.channel().drop() > 0 && plan.hasOwnServer())
-            network.traffic().ifPresent(traffic -> traffic.acknowledge(uploadCalls.get(name)));
+            network.traffic().ifPresent(traffic -> traffic.acknowledge(Objects.requireNonNull(uploadCalls.get(name))));
         return uploads.inbox().apply(Message.SERVER).stream().anyMatch(one -> one.sender() == client);
     }
 
@@ -388,7 +389,11 @@ final class MessageRouter {
     /** Whether uploads have reached the server under a name, or were sent only under others. */
     boolean hasOthersThan(String name) {
         return wasUploaded(name)
-                ? delivered.get(new Address(name, true)).inbox().apply(Message.SERVER).stream()
+                ? delivered
+                        .getOrDefault(new Address(name, true), DeliveredMessages.NONE)
+                        .inbox()
+                        .apply(Message.SERVER)
+                        .stream()
                         .anyMatch(one -> one.weight() > 0)
                 : !uploadCalls.isEmpty();
     }
