@@ -101,7 +101,9 @@ class WireTest {
                 run.run(1);
             }
             assertTrue(learned(run, 1) > 1);
-            assertEquals(12 * learned(run, 1) + 1, run.history().last().values().get("bytesSent")[0] - before);
+            assertEquals(
+                    12.0 * (double) learned(run, 1) + 1,
+                    run.history().last().values().get("bytesSent")[0] - before);
         }
     }
 
@@ -119,10 +121,7 @@ class WireTest {
     @Test
     void aPullSendsItsRequests() {
         StepAlgorithm pull = new StepAlgorithm((X, round) -> {
-            round.messages()
-                    .named("m")
-                    .pull(i -> List.of(1 - i), (j, i) -> new NDList(X.get(j)))
-                    .size();
+            round.messages().named("m").pull(i -> List.of(1 - i), (j, i) -> new NDList(X.get(j)));
             return X;
         });
         try (Run run = hundred(2)

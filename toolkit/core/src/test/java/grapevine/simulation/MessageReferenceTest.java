@@ -134,19 +134,6 @@ class MessageReferenceTest {
                 refusal(() -> MessageReference.of(null)));
     }
 
-    private static List<String> doubts(Experiment experiment, BiFunction<NDArray, Round, NDArray> step) {
-        return warningsOf(() ->
-                        experiment.algorithm(new StepAlgorithm(step)).run(4).close())
-                .stream()
-                .filter(line -> line.contains("LAST_EXCHANGE"))
-                .toList();
-    }
-
-    private static List<String> doubt(String use, String option) {
-        return List.of("warning: StepAlgorithm " + use + ", so LAST_EXCHANGE may be the wrong reference for " + option
-                + "; give what the receivers know of it, as in messages().relativeTo(array).");
-    }
-
     private static Messages sinceLastExchange(Round round) {
         return round.messages().relativeTo(MessageReference.LAST_EXCHANGE);
     }

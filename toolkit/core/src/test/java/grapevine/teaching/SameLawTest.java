@@ -94,8 +94,8 @@ class SameLawTest {
     }
 
     /** From docs/reference/algorithms.md. */
-    record Tracking(double learningRate) implements Algorithm<Tracking.State> {
-        record State(NDArray models, NDArray tracker, NDArray gradients) implements Algorithm.State {}
+    record Tracking(double learningRate) implements Algorithm<Tracking.Tracked> {
+        record Tracked(NDArray models, NDArray tracker, NDArray gradients) implements Algorithm.State {}
 
         @Override
         public void check(MixingMatrix W) {
@@ -103,16 +103,16 @@ class SameLawTest {
         }
 
         @Override
-        public State init(NDArray X0) {
-            return new State(X0, X0.zerosLike(), X0.zerosLike());
+        public Tracked init(NDArray X0) {
+            return new Tracked(X0, X0.zerosLike(), X0.zerosLike());
         }
 
         @Override
-        public State step(State s, Round round) {
+        public Tracked step(Tracked s, Round round) {
             NDArray G = round.gradients(s.models());
             NDArray Y =
                     round.messages().mix(s.tracker(), MessageKind.SHARES).add(G).sub(s.gradients());
-            return new State(round.mix(s.models().sub(Y.mul(round.scheduled(learningRate)))), Y, G);
+            return new Tracked(round.mix(s.models().sub(Y.mul(round.scheduled(learningRate)))), Y, G);
         }
     }
 

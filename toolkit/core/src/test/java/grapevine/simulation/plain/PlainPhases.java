@@ -98,7 +98,10 @@ final class PlainPhases {
                         .toList();
             if (clients(p, reference)) sending++;
         }
-        if (shared != null && !Arrays.equals(shared, x)) received = (prepared = model()).numbers();
+        if (shared != null && !Arrays.equals(shared, x)) {
+            prepared = model();
+            received = prepared.numbers();
+        }
         if (shared != null) Arrays.fill(models, received);
         if (s.served() && callOf.containsKey(-1))
             Arrays.fill(models, arriving.isEmpty() ? before[0] : models[arriving.get(0)]);

@@ -29,6 +29,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -118,7 +119,8 @@ final class PipelineCall {
                 .allMatch(one -> Arrays.equals(one.parts.getShapes(), first.parts.getShapes())
                         && one.parts.stream().allMatch(part -> part.getDataType() == run.type && !part.isEmpty())
                         && !one.clashesWith(first)
-                        && sent.get(one.sender.id).values().stream().allMatch(one::isSameAs));
+                        && sent.getOrDefault(one.sender.id, Map.of()).values().stream()
+                                .allMatch(one::isSameAs));
     }
 
     /** Sends the messages as the rows of one array for each part. */
@@ -283,7 +285,8 @@ final class PipelineCall {
                 .forEach(one -> encoded.put(
                         step.clients[one.sender()],
                         () -> shifted(
-                                sent.get(step.clients[one.sender()]).get(OutgoingMessage.TO_SERVER),
+                                Objects.requireNonNull(sent.getOrDefault(step.clients[one.sender()], Map.of())
+                                        .get(OutgoingMessage.TO_SERVER)),
                                 one.parts(),
                                 residual.map(NDArray::neg))));
         return new DeliveredMessages(

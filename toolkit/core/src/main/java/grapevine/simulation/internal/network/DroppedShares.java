@@ -28,6 +28,7 @@ record DroppedShares(Exchange exchange, MessageId id, Delivery links) {
         Map<Integer, List<Delivery.Odd>> dropped =
                 links.missing.stream().collect(Collectors.groupingBy(Delivery.Odd::receiver));
         NDList sums = rows;
+        boolean copied = false;
         for (int i = 0; i < exchange.clients.length; i++) {
             StoreKey key = id.key(Use.DROPPED, exchange.clients[i], MessageId.ALL);
             if (exchange.store.queue(key).isEmpty() && !dropped.containsKey(i)) continue;
@@ -38,7 +39,8 @@ record DroppedShares(Exchange exchange, MessageId id, Delivery links) {
                     waiting.put(one.sender(), one);
                     continue;
                 }
-                if (sums == rows) sums = Rows.copies(Rows.read(rows), scope);
+                if (!copied) sums = Rows.copies(Rows.read(rows), scope);
+                copied = true;
                 NDList sum = Rows.sum(Rows.windows(sums, i, scope), Rows.copies(one.parts(), scope));
                 for (int part = 0; part < sum.size(); part++) Rows.write(sums.get(part), sum.get(part), i);
             }

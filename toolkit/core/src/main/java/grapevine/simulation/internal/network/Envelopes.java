@@ -172,7 +172,8 @@ public class Envelopes implements Pipeline.Payload<List<Envelope>, List<Envelope
         if (leg != Transfer.Leg.TO_SERVER || sent.isEmpty()) return;
         exchange.uploaded(false, sent.stream().mapToInt(Envelope::sender));
         if (sent.stream()
-                .anyMatch(one -> MessageEncoder.needsAcknowledgement(rules, one.rows(), ofUploads.get(one.sender()))))
+                .anyMatch(one -> MessageEncoder.needsAcknowledgement(
+                        rules, one.rows(), Objects.requireNonNull(ofUploads.get(one.sender())))))
             exchange.acknowledgeLast();
     }
 
