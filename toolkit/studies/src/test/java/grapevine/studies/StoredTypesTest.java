@@ -39,8 +39,7 @@ class StoredTypesTest {
     private static final Path STORED = Path.of("../core/src/test/resources/stored");
     private static final String NEVER_WRITTEN = "grapevine.internal.settings.EarlierQuasiGlobalMomentum;";
     private static final Set<String> SKIPPED_BY_GSON = Set.of("tunedByEarlierRule", "withoutTrials");
-    private static final Set<String> SKIPPED_IN_USAGE =
-            Set.of("pattern", "sendsModels", "guesses", "doubts", "irregular");
+    private static final Set<String> GUESSES = Set.of("pattern", "sendsModels", "guesses", "doubts", "irregular");
     private static final JavaClasses SHIPPED = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("grapevine");
@@ -86,8 +85,8 @@ class StoredTypesTest {
             line.subList(1, line.size()).forEach(part -> components.put(part.replaceAll(".* ", ""), part));
             if (Migrations.upgrade(type, components).isPresent()) continue;
             components.keySet().removeAll(SKIPPED_BY_GSON);
-            if (type.getSimpleName().equals("AlgorithmUsage"))
-                components.keySet().removeAll(SKIPPED_IN_USAGE);
+            if (type.getSimpleName().matches("AlgorithmUsage|SavedNetwork"))
+                components.keySet().removeAll(GUESSES);
 
             List<Object> parts = List.copyOf(components.values());
             if (type.isEnum())
