@@ -94,8 +94,8 @@ public final class Laws {
      *
      * <p>Eight clients run both on a graph and with a server, under faults, compression, attacks, defences, deadlines,
      * asynchrony and training options. After each round, the models, the tested model, the metrics, the bytes, the
-     * messages and the time must agree up to rounding. An option that only one of them refuses is listed too, but a network that only one accepts is left out. That takes
-     * some ten seconds.
+     * messages and the time must agree up to rounding. An option that only one of them refuses is listed too, but a
+     * network that only one accepts is left out. That takes some ten seconds.
      */
     public static Findings same(Algorithm<?> one, Algorithm<?> other) {
         Trial first = Trial.of(required("same(one, other)", one)),
