@@ -138,10 +138,10 @@ public record FederatedActiveLearning(double learningRate, LabelBudget budget, C
         return new State(averaged(X, Y, round, labels), Y, Rows.array(labels.padded(), X), state.start());
     }
 
-    private double[][] scores(ExampleScores examples, LabelledExamples labels, NDArray Y, NDArray X) {
+    private double[][] scores(ExampleScores examples, LabelledExamples labels, NDArray own, NDArray received) {
         return switch (examples.classified() ? choice : Choice.RANDOM) {
-            case DISAGREEMENT -> examples.divergences(Y, X, labels.counts());
-            case ENTROPY -> examples.entropies(X);
+            case DISAGREEMENT -> examples.divergences(own, received, labels.counts());
+            case ENTROPY -> examples.entropies(received);
             case RANDOM -> examples.equal();
         };
     }
