@@ -50,7 +50,7 @@ public interface Attack {
     }
 
     /**
-     * The same attack on the models that clients send, which takes {@link #onUpdates} back. A run refuses it for an algorithm
+     * Lets this attack forge the models that clients send, instead of their updates. A run refuses it for an algorithm
      * that sends only updates or gradients.
      */
     default Attack onModels() {

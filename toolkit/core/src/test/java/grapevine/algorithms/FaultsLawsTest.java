@@ -224,7 +224,7 @@ class FaultsLawsTest {
         assertTrue(SmallTasks.farthest(new double[][] {SmallTasks.mean(after)}, SmallTasks.mean(start)) > 1e-3);
     }
 
-    /** Of all shares that push-sum hands out none gets lost where they are late, overtaken, dropped, or wait for who is away. */
+    /** Push-sum loses no share if messages are late, overtaken or dropped, or if their receiver is absent. */
     @Test
     @Tag("slow")
     void pushSumKeepsTheMeanButWhereSharesAreCountedTwice() {

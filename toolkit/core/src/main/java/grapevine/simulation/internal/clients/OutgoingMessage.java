@@ -274,7 +274,7 @@ final class OutgoingMessage implements SentMessage {
                 .map(columns()::shared);
     }
 
-    /** The same if a server has it too: it has sent these weights, or all clients hold them. */
+    /** A part's reference if the server has it too: it has sent these weights, or all clients hold them. */
     Optional<NDArray> referenceAtServer(int part, Predicate<ModelPart> heldByAll) {
         boolean known = references.containsKey(part)
                 || weights.get(part)

@@ -29,7 +29,7 @@ public record DamagedMessages(
 
     public static final DamagedMessages NONE = new DamagedMessages(null, 0, null, null, Map.of());
 
-    /** The same with other arrays, such as copies. */
+    /** These damaged messages with their forged arrays replaced, for example by copies. */
     public DamagedMessages with(UnaryOperator<NDList> other) {
         Map<List<Integer>, NDList> own = new LinkedHashMap<>();
         forged.forEach((link, rows) -> own.put(link, other.apply(rows)));

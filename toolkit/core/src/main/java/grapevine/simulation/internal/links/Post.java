@@ -83,14 +83,14 @@ public final class Post {
                 route -> made.computeIfAbsent(route, fresh -> new Links(delivery.apply(fresh), manager, type)), faults);
     }
 
-    /** The same exchange before anything is sent, for another name. */
+    /** An empty post of this exchange, for the messages with another name. */
     Post fresh(NDManager owner) {
         IntFunction<Phase> same =
                 k -> phase(route -> at(k).links(route).delivery(), at(k).faults(), links().type(), owner);
         return new Post(same, new HashMap<>(2), 0, owner, new ArrayList<>(), path);
     }
 
-    /** The same exchange with the links and faults of one of its phases, which are counted from 0. */
+    /** This exchange with the links and faults of one of its phases, which are counted from 0. */
     public Post at(int other) {
         boolean same = other == phase || faults() == null || faults().channel.reliable();
         return same ? this : new Post(phases, begun, other, manager, sent, path);

@@ -94,7 +94,7 @@ public abstract sealed class RoundOutcome permits GossipRound, ServerRound, Pair
         return delivery(0);
     }
 
-    /** The same for any phase of the first exchange. */
+    /** What becomes of the models that all clients send in a phase of this round's first exchange. */
     final Delivery delivery(int phase) {
         int[] all = IntStream.range(0, plan.clients()).toArray();
         Optional<FaultDraws> faults = Optional.of(faults(0).inPhase(phase))
