@@ -27,7 +27,8 @@ import grapevine.core.TrainingOption;
  * <p>Per round: 1 gradient, 1 message of d floats per link, and d floats more if second moments are averaged.
  *
  * <p>Faults: with symmetric weights, absent clients, network partitions and compression do not change the mean of the
- * models. Dropped or reordered messages do, but clients still agree. See {@link grapevine.channel.Channel}.
+ * models. Dropped or reordered messages do, but clients still agree. If a server averages second moments without a client's dropped
+ * ones, that client may divide its first moment by eps alone, and jump. See {@link grapevine.channel.Channel}.
  *
  * <p>Kingma, Ba, <a href="https://arxiv.org/abs/1412.6980">Adam</a>, ICLR 2015, Algorithm 1, followed by gossip.
  *

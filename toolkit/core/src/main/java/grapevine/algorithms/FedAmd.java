@@ -13,6 +13,7 @@ import grapevine.core.Round;
 import grapevine.core.internal.Condition;
 import grapevine.core.internal.Guarantee;
 import grapevine.core.internal.LooksAhead;
+import grapevine.core.internal.ServerModel;
 
 /**
  * FedAMD: some participants (anchors) send a gradient from a large batch, and the others (miners) use the mean of these
@@ -113,7 +114,7 @@ public record FedAmd(double learningRate, double anchors, int batches, @Added("1
                 .mix(parts, new WeightedMean(), MessageKind.SHARES, MessageKind.SHARES, MessageKind.COUNTER);
         NDArray moved = mixed.get(0), mining = mixed.get(2);
         return new State(
-                moved.div(mining.maximum(1e-12)).mul(serverRate).add(Served.answer(X)), // (3)
+                moved.div(mining.maximum(1e-12)).mul(serverRate).add(ServerModel.of(X, round, this)), // (3)
                 state.own().add(change.mul(round.messages().arrived())),
                 state.mean()
                         .add(Served.answer(mixed.get(1)).mul(round.messages().participantsShare())));

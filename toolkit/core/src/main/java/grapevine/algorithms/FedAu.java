@@ -6,6 +6,7 @@ import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.MessageKind;
 import grapevine.core.Round;
+import grapevine.core.internal.ServerModel;
 
 /**
  * FedAU: the server gives more weight to clients that participate rarely, using the mean number of rounds between their
@@ -88,7 +89,7 @@ public record FedAu(double learningRate, int longest, @Added("1.0") double serve
         NDArray mean =
                 state.weight().mul(state.gaps()).add(gap).div(state.gaps().add(1));
         return new State(
-                round.messages().keepLocalLayers(sum.mul(serverRate).add(Served.answer(X)), Y), // (2)
+                round.messages().keepLocalLayers(sum.mul(serverRate).add(ServerModel.of(X, round, this)), Y), // (2)
                 mean.mul(ends).add(state.weight().mul(continues)), // (3)
                 state.gaps().add(ends),
                 gap.mul(continues));

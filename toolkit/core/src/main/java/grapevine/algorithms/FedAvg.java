@@ -6,6 +6,7 @@ import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.Round;
+import grapevine.core.internal.ServerModel;
 import grapevine.core.internal.StatelessServer;
 import grapevine.core.internal.messages.EqualJobs;
 
@@ -88,9 +89,11 @@ public record FedAvg(double learningRate, OuterOptimizer outer)
     /** Sends the participants' models Y to the server, which takes an outer step. */
     static State served(State state, NDArray Y, OuterOptimizer outer, Round round) {
         NDArray X = state.models(),
-                x = Served.answer(X),
                 mean = Served.answer(round.messages().relativeTo(LAST_EXCHANGE).mix(Y));
         if (!round.messages().reachServer()) return new State(round.messages().keepLocalLayers(X, Y), state.memory());
+        if (!ServerModel.exists(round)) // so there is nothing to step from
+        return new State(round.messages().keepLocalLayers(X.zerosLike().add(mean), Y), state.memory());
+        NDArray x = Served.answer(X);
         OuterOptimizer.Update update = outer.step(round.messages().zeroLocalLayers(mean.sub(x)), state.memory());
         NDArray next = X.zerosLike().add(x.add(update.change())); // (2)
         return new State(round.messages().keepLocalLayers(next, Y), update.memory());

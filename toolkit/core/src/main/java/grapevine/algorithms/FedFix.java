@@ -6,6 +6,7 @@ import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.MessageKind;
 import grapevine.core.Round;
+import grapevine.core.internal.ServerModel;
 
 /**
  * Asynchronous federated averaging: the server averages the updates of the clients that have finished, and if
@@ -77,7 +78,7 @@ public record FedFix(double learningRate, boolean fair, @Added("1.0") double ser
         NDArray sum = round.messages()
                 .mix(fair ? moved.mul(Served.ofActive(d, round)) : moved, MessageKind.SHARES)
                 .mul(round.messages().participantsShare());
-        NDArray X = sum.mul(serverRate).add(Served.answer(state.models())); // (2)
+        NDArray X = sum.mul(serverRate).add(ServerModel.of(state.models(), round, this)); // (2)
         X = round.messages().keepLocalLayers(X, Y);
         NDArray finished = round.messages().participating(),
                 working = finished.mul(-1).add(1);

@@ -10,6 +10,7 @@ import grapevine.core.Local;
 import grapevine.core.MessageKind;
 import grapevine.core.Round;
 import grapevine.core.internal.EffectiveSteps;
+import grapevine.core.internal.ServerModel;
 import grapevine.core.internal.UploadEffects;
 import java.util.Arrays;
 import java.util.stream.DoubleStream;
@@ -74,7 +75,7 @@ public record FedNova(double learningRate) implements Served<FedNova.State> {
                 .mixOrDefend(
                         new NDList(Y.sub(X).div(a), a), new WeightedMean(), MessageKind.SHARES, MessageKind.COUNTER);
         if (!round.messages().reachServer()) return new State(round.messages().keepLocalLayers(X, Y));
-        NDArray next = means.get(0).mul(means.get(1)).add(Served.answer(X)); // (2)
+        NDArray next = means.get(0).mul(means.get(1)).add(ServerModel.of(X, round, this)); // (2)
         return new State(round.messages().keepLocalLayers(next, Y));
     }
 

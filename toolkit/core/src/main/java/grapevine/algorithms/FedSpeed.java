@@ -10,6 +10,7 @@ import grapevine.core.Round;
 import grapevine.core.internal.Condition;
 import grapevine.core.internal.Guarantee;
 import grapevine.core.internal.NeedsLocalSteps;
+import grapevine.core.internal.ServerModel;
 
 /**
  * FedSpeed: a penalty keeps each client near the server's model, and a correction removes the bias of that penalty, so
@@ -90,7 +91,8 @@ public record FedSpeed(double learningRate, double lambda, double rho) implement
         NDArray average = round.messages().relativeTo(LAST_EXCHANGE).mix(Y),
                 moved = messages.zeroLocalLayers(Y.sub(X)).mul(messages.arrived());
         NDArray mean = state.mean()
-                .add(messages.zeroLocalLayers(Served.answer(average.sub(X))).mul(messages.participantsShare()));
+                .add(messages.zeroLocalLayers(Served.answer(average).sub(ServerModel.of(X, round, this)))
+                        .mul(messages.participantsShare()));
         return new State(average.add(mean), state.held().add(moved), mean); // (3), (4)
     }
 }

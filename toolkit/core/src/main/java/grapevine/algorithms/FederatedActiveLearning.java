@@ -17,6 +17,7 @@ import grapevine.core.MessageKind;
 import grapevine.core.Records;
 import grapevine.core.Round;
 import grapevine.core.TrainingOption;
+import grapevine.core.internal.ServerModel;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
@@ -159,7 +160,7 @@ public record FederatedActiveLearning(double learningRate, LabelBudget budget, C
     }
 
     /** The server weights by N_i, so each client multiplies by its labelled share. */
-    private static NDArray averaged(NDArray X, NDArray Y, Round round, LabelledExamples labels) {
+    private NDArray averaged(NDArray X, NDArray Y, Round round, LabelledExamples labels) {
         int[][] labelled = labels.labelled();
         NDArray share = Rows.column(IntStream.range(0, labelled.length).mapToDouble(i -> labelled[i].length), X)
                 .div(round.local().samples());
@@ -170,6 +171,6 @@ public record FederatedActiveLearning(double learningRate, LabelBudget budget, C
                         new WeightedMean(),
                         MessageKind.SHARES,
                         MessageKind.COUNTER);
-        return round.messages().reachServer() ? means.get(0).div(means.get(1)).add(Served.answer(X)) : X;
+        return round.messages().reachServer() ? means.get(0).div(means.get(1)).add(ServerModel.of(X, round, this)) : X;
     }
 }

@@ -15,7 +15,7 @@ interface Served<S extends Record & Algorithm.State> extends Algorithm<S> {
     /** Rejects graphs without a server. */
     @Override
     default void check(MixingMatrix W) {
-        if (W.topology().participants() == 0 && W.topology().links() > 0)
+        if (W.topology().participants() == 0 && W.topology().clients() > 1)
             throw new IllegalArgumentException(getClass().getSimpleName() + " needs a server, got " + W.topology()
                     + "; Experiment.federated(20, 5) has one");
     }

@@ -22,6 +22,9 @@ public interface Server extends Party {
      * Sends its model to the participants, whose models take these weights. The weights are thereby declared global: when
      * the round ends, all clients have the server's latest ones instead of their own, and are tested with them.
      *
+     * <p>The server begins with the model that all clients hold. If they hold different ones, it has none until it sets one, and
+     * this call waits for the end of that round.
+     *
      * @param parts only these {@linkplain Learner#part parts}, such as {@code "body"}; by default all but local layers
      */
     void shareModel(String... parts);

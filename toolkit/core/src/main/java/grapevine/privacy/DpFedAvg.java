@@ -12,6 +12,7 @@ import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.Promise;
 import grapevine.core.Round;
+import grapevine.core.internal.ServerModel;
 import grapevine.graph.MixingMatrix;
 import grapevine.privacy.internal.accounting.NoisyAggregation;
 import grapevine.privacy.internal.accounting.RenyiAccountant;
@@ -138,13 +139,15 @@ public record DpFedAvg(double learningRate, double clip, double noiseMultiplier,
     @Override
     public FedAvg.State step(FedAvg.State state, Round round) {
         Local local = round.local();
-        NDArray X = state.models(), S = round.messages().staleModels(X);
+        NDArray X = state.models(),
+                x = ServerModel.of(X, round, this),
+                S = round.messages().staleModels(X);
         NDArray Y = local.descend(S, round.scheduled(learningRate), local.steps()); // (1)
         NDList mean = round.messages()
                 .relativeTo(ZERO)
                 .mix(new NDList(Y.sub(S)), new NoisyClippedMean(clip, noiseMultiplier, 0)); // (2)
         if (!round.messages().reachServer()) return state;
         OuterOptimizer.Update update = outer.step(mean.head().get("0:1"), state.memory());
-        return new FedAvg.State(X.zerosLike().add(X.get("0:1").add(update.change())), update.memory()); // (3)
+        return new FedAvg.State(X.zerosLike().add(x.add(update.change())), update.memory()); // (3)
     }
 }

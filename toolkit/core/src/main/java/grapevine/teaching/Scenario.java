@@ -98,6 +98,7 @@ record Scenario(Setup setup, String calls, boolean data, boolean batchNorm) {
         all.addAll(learning.with("channel", lossy)
                 .each("trainWith", List.of(new ClassWeights()), List.of(new LocalLayers(1))));
         all.addAll(normalised.each("channel", perfect, lossy));
+        all.addAll(learning.each("differentStarts", true));
         if (setup.served()) {
             Scenario sampled = with("topology", Topology.federated(N, 3));
             all.addAll(sampled.each("channel", perfect, lossy, sparse, perfect.compressAnswers(new TopK(0.4))));
@@ -130,6 +131,7 @@ record Scenario(Setup setup, String calls, boolean data, boolean batchNorm) {
 
     private String call(String option, Object value) {
         if (value instanceof Topology) return "";
+        if (value instanceof Boolean) return "." + option + "()";
         if (value instanceof Attackers some) return ".attack(" + some.clients() + ", " + Text.of(some.attack()) + ")";
         if (!List.of("channel", "availability", "timing").contains(option))
             return "." + option + "(" + Text.of(value instanceof List<?> one ? one.get(0) : value) + ")";

@@ -348,7 +348,7 @@ class AlgorithmLawsTest {
     @ParameterizedTest
     @MethodSource("served")
     void whoEndsWithTheExchangeHasTheServersModel(Algorithm<?> algorithm) {
-        Task bowls = new Bowls(SmallTasks.random(N, 10), SmallTasks.random(N, 11), 1);
+        Task bowls = new Bowls(SmallTasks.common(N, 10), SmallTasks.random(N, 11), 1);
         double[][] after = SmallTasks.models(SmallTasks.plan(algorithm, SERVED, bowls), 2);
         boolean same = Arrays.stream(after).allMatch(model -> Arrays.equals(model, after[0]));
         assertEquals(
@@ -373,7 +373,7 @@ class AlgorithmLawsTest {
     @ParameterizedTest
     @MethodSource("serversOwn")
     void aroundAServerARunIsTheSameAgainAndGoesOn(Algorithm<?> algorithm, @TempDir Path folder) throws IOException {
-        Plan plan = around(algorithm, new Bowls(SmallTasks.random(N, 10), SmallTasks.random(N, 11), 1));
+        Plan plan = around(algorithm, new Bowls(SmallTasks.common(N, 10), SmallTasks.random(N, 11), 1));
         double[][] whole = SmallTasks.models(plan, 20);
         assertArrayEquals(whole, SmallTasks.models(plan, 20));
         try (Simulation<?> half = Simulation.of(plan);

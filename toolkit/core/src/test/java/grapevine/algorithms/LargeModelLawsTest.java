@@ -208,7 +208,6 @@ class LargeModelLawsTest {
                 server.channel(c -> c.drop(0.7)),
                 server.availability(a -> a.churn(0.7)),
                 server.attack(1, new SignFlip()),
-                server.differentStarts(),
                 sized(Experiment.federated(6, 3), "mlp(2)", TestEngines.ANY_NATIVE));
     }
 
@@ -218,6 +217,13 @@ class LargeModelLawsTest {
     void soTheyDoUnderFaultsAndAlone(Experiment experiment) {
         for (Algorithm<?> algorithm : List.of(new GossipSgd(), new Scaffold(), new FedFix()))
             assertLikeWhole(experiment, algorithm);
+    }
+
+    @Test
+    @Tag("slow")
+    void soTheyDoFromDifferentStarts() {
+        for (Algorithm<?> algorithm : List.of(new GossipSgd(), new Scaffold(), new FedAvg()))
+            assertLikeWhole(sized(Experiment.federated(6, 3), "mlp(24)").differentStarts(), algorithm);
     }
 
     @Test

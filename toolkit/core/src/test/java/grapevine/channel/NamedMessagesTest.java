@@ -165,15 +165,11 @@ class NamedMessagesTest {
     }
 
     @Test
-    void aNewNameInEveryRoundGetsAWarningWhereMessagesAreLate() {
+    void aLateMessageWaitsForTheNextCallWithItsName() {
         Experiment e = SIXES.algorithm(new Steps(
                 (X, round) -> round.messages().named("m" + round.local().t()).mix(X)));
-        assertEquals(List.of(), StandardError.warningsOf(() -> e.run(30)));
-        assertEquals(
-                List.of(
-                        "warning: Steps has used a new name in each of 20 rounds. Late messages and compressed copies wait"
-                                + " for the next call with the same name."),
-                StandardError.warningsOf(() -> e.channel(c -> c.staleness(1)).run(30)));
+        assertArrayEquals(
+                e.run(0).models(), e.channel(c -> c.staleness(1)).run(30).models());
     }
 
     /** Shares (1, 1) with the counter 1, and then (2, 2) with 2, of which one number is sent. */

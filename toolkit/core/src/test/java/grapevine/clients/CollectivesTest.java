@@ -152,7 +152,7 @@ class CollectivesTest {
         Experiment sparse = RING.algorithm(GATHER).channel(c -> c.compress(largest));
         assertEquals(2 * (8 + 4), after(1, sparse).bytes());
         assertEquals(List.of(), notes(sparse));
-        assertTrue(notes(sparse.channel(c -> c.allReduce(false))).toString().contains("so the means differ"));
+
         assertTrue(assertThrows(IllegalArgumentException.class, () -> sparse.channel(c -> c.compress(new TopK(0.3)))
                         .run(1))
                 .getMessage()

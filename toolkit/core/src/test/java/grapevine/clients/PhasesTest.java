@@ -181,7 +181,7 @@ class PhasesTest {
         assertEquals(40, Arrays.stream(column(run.state("rounds"))).sum());
         assertEquals(2 * 40, run.history().last().bytes()); // one byte up, and one down
         assertEquals(
-                List.of("models", "rounds", "server.link.seen", "seen", "server.network"),
+                List.of("models", "rounds", "server.link.seen", "seen"),
                 run.state().stringColumn("name").asList());
     }
 
@@ -321,7 +321,7 @@ class PhasesTest {
             all.clients(me -> me.sendToServer("model", me.model().weights()));
             all.server(server -> {
                 assertTrue(server.inbox("statistics").isEmpty());
-                server.sendToClients("earlier", server.model().weights());
+                server.sendToClients("earlier", server.array(1));
                 server.model().set(server.inbox("model").weightedMean());
                 server.shareModel();
             });
@@ -337,7 +337,7 @@ class PhasesTest {
                         .as(MessageKind.SHARES),
                 me -> me.model().set(me.model().weights().add(me.inbox("update").weightedMean()))));
         List<String> said = StandardError.warningsOf(() -> updates.run(2));
-        assertTrue(said.toString().contains("start each round at the server's model"), said::toString);
+        assertTrue(said.toString().contains("clients that start at different models"), said::toString);
     }
 
     @Test

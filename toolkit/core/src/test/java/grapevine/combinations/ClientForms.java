@@ -89,7 +89,7 @@ final class ClientForms {
                 if (ownStarts
                         && server.inbox("model").isEmpty()
                         && !server.memory().has("answered")) {
-                    server.sendToClients("unused", server.model().weights());
+                    server.sendToClients("unused", zeros(server));
                     return;
                 }
                 server.memory().put("answered", 1);
@@ -98,6 +98,10 @@ final class ClientForms {
             });
             all.clients(me -> beginAgainIfUnanswered(me, localHead));
         }
+    }
+
+    private static NDArray zeros(Server server) {
+        return server.array(new double[server.model().layout().size()]);
     }
 
     /** With the shipped algorithm's rules for a defence and for a compressor without error feedback. */
@@ -135,7 +139,7 @@ final class ClientForms {
         }
 
         private static NDArray common(Server server) {
-            return server.memory().get("c", server.model().weights().zerosLike());
+            return server.memory().get("c", zeros(server));
         }
 
         private static void download(Server server) {

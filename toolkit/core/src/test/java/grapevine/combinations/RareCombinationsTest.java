@@ -1,7 +1,6 @@
 package grapevine.combinations;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.algorithms.DFedSam;
 import grapevine.algorithms.Extra;
@@ -107,11 +106,11 @@ class RareCombinationsTest {
     }
 
     @Test
-    void clientsThatGossipThroughAServerMayStartApartWithoutAWarning() {
+    void clientsThatAverageThroughAServerMayStartApartWithoutAWarning() {
         Case gossip = ClientForms.twin(served(Problem.BOWLS, new GossipSgd(0.1), 0));
         assertEquals(List.of(), Trial.of(gossip).warnings());
         Case uploads = ClientForms.twin(served(Problem.BOWLS, new FedAvg(0.1), 0));
-        assertTrue(Trial.of(uploads).warnings().toString().contains("start each round at the server's model"));
+        assertEquals(List.of(), Trial.of(uploads).warnings());
     }
 
     @Test

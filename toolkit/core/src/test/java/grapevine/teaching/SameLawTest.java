@@ -120,7 +120,6 @@ class SameLawTest {
         return Stream.of(
                 Arguments.of(new AsMatrix(RATE), new GossipSgd(RATE)),
                 Arguments.of(new PerClient(RATE, false), new GossipSgd(RATE)),
-                Arguments.of(new ByUpdate(RATE), new FedAvg(RATE)),
                 Arguments.of(new Tracking(RATE), new GradientTracking(RATE)));
     }
 
@@ -136,6 +135,16 @@ class SameLawTest {
     void aLoopOverTheNeighboursIsSendToNeighborsOnEveryGraph() {
         Findings findings = Laws.same(new PerClient(RATE, true), new PerClient(RATE, false));
         assertEquals(List.of("federated(8, 8)"), List.copyOf(findings.broken().keySet()), findings::toString);
+    }
+
+    /** Updates need a model at the server. */
+    @Test
+    void uploadingUpdatesIsFedAvgIfClientsStartAlike() {
+        Findings findings = Laws.same(new ByUpdate(RATE), new FedAvg(RATE));
+        assertEquals(
+                List.of("federated(8, 8).differentStarts(), with an MLP"),
+                List.copyOf(findings.broken().keySet()),
+                findings::toString);
     }
 
     /** A mean of models from different rounds is not FedBuff. */

@@ -2,10 +2,8 @@ package grapevine.internal.warnings;
 
 import grapevine.channel.Choco;
 import grapevine.channel.TopK;
-import grapevine.core.ClientAlgorithm;
 import grapevine.core.Compression;
 import grapevine.core.MessageKind;
-import grapevine.graph.Topology;
 import grapevine.internal.code.Text;
 import grapevine.internal.settings.Setup;
 import grapevine.simulation.internal.AlgorithmUsage.Sent;
@@ -25,23 +23,6 @@ record CompressionWarnings(Setup setup, ObservedRun run) {
         return Stream.of(unusedStep(compression), innerStep(compression), growingError(compression))
                 .flatMap(Optional::stream)
                 .toList();
-    }
-
-    /** On a complete graph, users expect all clients to get the same mean of their gradients. */
-    Optional<String> ownErrors() {
-        Topology graph = setup.topology();
-        if (setup.channel().compress() == null
-                || setup.channel().allReduce()
-                || !(setup.algorithm() instanceof ClientAlgorithm)
-                || setup.served()
-                || setup.centralized()
-                || setup.graphs() != null
-                || graph.links() != graph.clients() * (graph.clients() - 1L)
-                || !run.usage().any(message -> message.shares() && message.mixed() && message.compressed()))
-            return Optional.empty();
-        return Optional.of("With " + call()
-                + ", each client's mean of shares keeps its own compression error, so the means differ;"
-                + " with allReduce(true), all get the mean of the compressed messages.");
     }
 
     private String call() {

@@ -89,8 +89,6 @@ public final class OptionWarnings {
         List<String> warnings = new ArrayList<>(of(setup, run)),
                 notes = new ArrayList<>(UsageNotes.of(setup, run.usage()));
 
-        new CompressionWarnings(setup, run).ownErrors().ifPresent(notes::add);
-
         new VoidedGuarantees(setup, run).weightedLosses().ifPresent(notes::add);
         sizeCountsTwice(setup).ifPresent(notes::add);
         optimizerBeforeMean(setup).ifPresent(notes::add);

@@ -1,7 +1,6 @@
 package grapevine.internal.warnings;
 
 import grapevine.channel.Availability;
-import grapevine.core.ClientAlgorithm;
 import grapevine.core.Promise;
 import grapevine.core.internal.Condition;
 import grapevine.core.internal.Guarantee;
@@ -42,7 +41,7 @@ record VoidedGuarantees(Setup setup, ObservedRun run) {
     };
 
     List<String> warnings() {
-        return Stream.of(voided(), serverStart(), disconnected(), neverLinked())
+        return Stream.of(voided(), disconnected(), neverLinked())
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -68,20 +67,6 @@ record VoidedGuarantees(Setup setup, ObservedRun run) {
         return setup.learning() instanceof OwnTask own && own.task() instanceof Agreement;
     }
 
-    /** Methods that add updates to the server's model take that of client 0 for it. */
-    private Optional<String> serverStart() {
-        return setup.served() && addsUpdates() && setup.algorithm().promises().contains(Promise.ENDS_WITH_EXCHANGE)
-                ? voided("start each round at the server's model", Condition.DIFFERENT_STARTS)
-                : Optional.empty();
-    }
-
-    /** Clients that only mix their models with their neighbours have no use for the server's model. */
-    private boolean addsUpdates() {
-        return setup.algorithm() instanceof ClientAlgorithm
-                ? run.usage().any(message -> !message.mixed()) || sendsOnlyShares()
-                : setup.algorithm().stepsItself();
-    }
-
     private boolean sendsOnlyShares() {
         return run.usage().sends() && run.usage().none(message -> !message.shares());
     }
@@ -89,8 +74,10 @@ record VoidedGuarantees(Setup setup, ObservedRun run) {
     /** What follows from the kinds of an algorithm that declares no guarantee. */
     private Optional<String> sums() {
         if (setup.served())
-            return voided(Guarantee.EQUAL_MODELS, Condition.LOCAL_STEPS)
-                    .filter(warning -> !setup.algorithm().stepsItself() && sendsOnlyShares());
+            return (setup.algorithm().stepsItself()
+                            ? voided(Guarantee.EQUAL_MODELS, Condition.DIFFERENT_STARTS)
+                            : voided(Guarantee.EQUAL_MODELS, Condition.LOCAL_STEPS, Condition.DIFFERENT_STARTS))
+                    .filter(warning -> sendsOnlyShares());
         String goal = "keep the sum of its shares";
         return voided(goal, Condition.DROPS, Condition.CRASHES, Condition.DEFENCE, Condition.DUPLICATES)
                 .filter(warning -> run.usage().any(message -> message.shares() && !repaired(message)))

@@ -195,7 +195,7 @@ public final class ClientRun {
             RoundClient me = new RoundClient(round, client, t, false, () -> Rows.view(row, scope));
             NDList outputs = new NDList();
             RoundServer server = new RoundServer(round, List.of(), () -> 0);
-            if (!MixedArchitectures.in(plan.task())) server.startAt(row);
+            if (!MixedArchitectures.in(plan.task())) server.startAt(row, () -> true);
             me.runPhase(
                     "predict after round " + t,
                     () -> server.open(() -> {

@@ -3,6 +3,7 @@ package grapevine.simulation.internal.clients;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
+import grapevine.core.internal.ServerModel;
 import grapevine.core.internal.networks.ModelPart;
 import grapevine.machine.internal.fusion.LazyCopy;
 import java.util.Optional;
@@ -16,6 +17,7 @@ final class NetworkState {
     final OptimizerSlots optimizers;
     final NDManager manager;
     boolean changed; // in this round
+    boolean blank; // a server's model that has no weights yet
     boolean closed; // see PrivacyGuard; only for a temporary one
     Optional<NDList> leaves = Optional.empty(); // its parameters while a loss is differentiated
     Optional<NDArray> mix = Optional.empty(); // the array of which the weights are the client's row
@@ -62,6 +64,7 @@ final class NetworkState {
 
     /** Its weights, shape (1, d). */
     NDArray weights() {
+        if (blank) throw ServerModel.refusal("server.model()");
         return weights;
     }
 
@@ -82,6 +85,7 @@ final class NetworkState {
         if (fromMessage) reference = needed || part.isWhole() ? weights : with(reference, part, packed);
         if (!needed) before.close();
         changed = true;
+        blank = false;
         if (fromMessage) receive(part);
         mix = Optional.empty();
     }

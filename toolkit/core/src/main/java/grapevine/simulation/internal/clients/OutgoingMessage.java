@@ -192,7 +192,6 @@ final class OutgoingMessage implements SentMessage {
         return kinds;
     }
 
-    /** Whether neither its origin, its kind, its type nor the sender says what a part is relative to. */
     private MessageKind kind(int part) {
         return kinds.isEmpty() ? MessageKind.MODEL : kinds.get(part);
     }

@@ -10,6 +10,7 @@ import grapevine.core.Federation;
 import grapevine.core.Messages;
 import grapevine.core.Server;
 import grapevine.core.internal.MixedArchitectures;
+import grapevine.core.internal.ServerModel;
 import grapevine.core.internal.networks.ModelPart;
 import grapevine.core.internal.networks.NetworkTask;
 import grapevine.machine.Parallel;
@@ -98,11 +99,13 @@ public final class Phases implements Federation {
         network.overlap().ifPresent(overlap -> overlap.follow(progress()));
         if (plan.timing().buffer() > 0 && plan.hasOwnServer())
             router.earlier = Optional.of(new BufferedAnswers(router, jobs));
-        if (router.hasServer && !MixedArchitectures.in(plan.task())) server.startAt(all);
+        if (router.hasServer && !MixedArchitectures.in(plan.task()))
+            server.startAt(all, () -> ServerModel.exists(step));
         if (plan.compressesAnswers() && !MixedArchitectures.in(plan.task())) ServerAnswers.noteStart(router, all);
         try {
             ClientMemory.lendFrozen(plan.task(), round.memory()::get);
             run.algorithm.round(this);
+            server.sharePostponed();
             // If the uploads were lost, the phases that were left out might have read the other messages.
             if (!participants.isEmpty()
                     && server.starved.filter(router::wasUploaded).isEmpty()) router.requireRead();

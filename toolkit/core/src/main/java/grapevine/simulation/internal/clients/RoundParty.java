@@ -309,8 +309,12 @@ abstract class RoundParty {
 
     /** Throws if one of its networks is not finite. */
     final void check(DivergenceSearch search) {
-        networks.forEach((name, state) -> search.kept(
-                this + "'s " + (name.equals(MODEL) ? "model" : "network \"" + Quoted.of(name) + '"'), state.weights()));
+        networks.forEach((name, state) -> {
+            if (!state.blank)
+                search.kept(
+                        this + "'s " + (name.equals(MODEL) ? "model" : "network \"" + Quoted.of(name) + '"'),
+                        state.weights());
+        });
     }
 
     @Override

@@ -3,11 +3,13 @@ package grapevine.simulation.internal.clients;
 import static grapevine.core.Records.require;
 
 import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.types.Shape;
 import grapevine.checkpoint.internal.SavedNetwork.Use;
 import grapevine.core.Quoted;
 import grapevine.core.SentMessage;
 import grapevine.core.Server;
 import grapevine.core.internal.MixedArchitectures;
+import grapevine.core.internal.ServerModel;
 import grapevine.core.internal.networks.ModelPart;
 import grapevine.machine.internal.fusion.LazyCopy;
 import grapevine.simulation.internal.Rows;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
@@ -36,6 +39,7 @@ final class RoundServer extends RoundParty implements Server {
     private final Map<String, Map<Integer, OutgoingMessage>> outbox = new LinkedHashMap<>(); // by name and receiver
     private final Map<String, SentMessage> last = new HashMap<>(); // by name
     private final List<SharedWeights> downloads = new ArrayList<>(); // of this phase
+    private final List<ModelPart> postponed = new ArrayList<>(); // in this round
     private Optional<ModelPart> shared = Optional.empty(); // in this round
     private final List<Compressed> compressed = new ArrayList<>(); // in this round
     final FrozenUpdates frozenUpdates = new FrozenUpdates(this, outbox);
@@ -51,9 +55,10 @@ final class RoundServer extends RoundParty implements Server {
         this.share = share;
     }
 
-    /** In its first round, the server takes the first of the clients' models. */
-    void startAt(NDArray all) {
-        if (round.memory().get(WEIGHTS).isEmpty()) round.memory().put(WEIGHTS, Rows.window(all, 0, round.manager()));
+    /** Unless it has a model, the server takes the one that all these rows hold. */
+    void startAt(NDArray all, BooleanSupplier equal) {
+        if (round.memory().get(WEIGHTS).isEmpty() && equal.getAsBoolean())
+            round.memory().put(WEIGHTS, Rows.window(all, 0, round.manager()));
     }
 
     @Override
@@ -62,14 +67,14 @@ final class RoundServer extends RoundParty implements Server {
                 plan.task(),
                 "the server's model",
                 "give it a network(name, architecture), and send arrays with sendToClients");
-        return networks.computeIfAbsent(
-                MODEL,
-                first -> new NetworkState(
-                        round,
-                        id,
-                        MODEL,
-                        round.run().model(0),
-                        round.memory().get(WEIGHTS).orElseThrow()));
+        return networks.computeIfAbsent(MODEL, first -> {
+            NetworkType type = round.run().model(0);
+            Optional<NDArray> kept = round.memory().get(WEIGHTS);
+            NetworkState state = new NetworkState(round, id, MODEL, type, kept.orElseGet(() -> round.manager()
+                    .zeros(new Shape(1, type.size()), round.run().type)));
+            state.blank = kept.isEmpty();
+            return state;
+        });
     }
 
     @Override
@@ -81,14 +86,27 @@ final class RoundServer extends RoundParty implements Server {
     public void shareModel(String... parts) {
         outsideLoss("shareModel(parts)");
         round.router("shareModel(parts)");
-        NDArray model = modelState().weights();
-        boolean whole = parts != null && parts.length == 0;
+        boolean blank = modelState().blank, whole = parts != null && parts.length == 0;
         if (!whole && round.run().localColumns.any())
             throw plan.localLayersRefusal("shares its whole model", "chooses parts itself", false);
         ModelPart part =
                 whole ? round.run().sharedPart() : round.run().sharedPart().named(parts);
+        if (blank && plan.timing().buffer() > 0) throw ServerModel.refusal("buffer(uploads)");
+        if (blank) postponed.add(part);
+        else share(part);
+    }
+
+    private void share(ModelPart part) {
+        NDArray model = modelState().weights();
         downloads.add(new SharedWeights(part, LazyCopy.view(model, model.getShape(), round.manager())));
         shared = Optional.of(shared.map(part::union).orElse(part));
+    }
+
+    /** When the round ends, sends what it was to share before it had a model. */
+    void sharePostponed() {
+        if (postponed.isEmpty() || modelState().blank || shared.isPresent()) return;
+        postponed.forEach(this::share);
+        deliver();
     }
 
     @Override

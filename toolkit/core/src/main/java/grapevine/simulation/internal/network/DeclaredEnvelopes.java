@@ -165,19 +165,18 @@ public final class DeclaredEnvelopes extends Envelopes {
      *
      * @param rows shape (k, p)
      * @param senders their clients; the reference of the first is the centre
-     *
      */
     public NDArray defendedAtServer(int part, NDArray rows, double[] weights, int[] senders) {
         int row = Arrays.binarySearch(exchange.clients, senders[0]);
         Optional<NDArray> around = exchange.plan.consensus().promises().contains(Promise.OWN_LIKE_OTHERS)
                 ? Optional.empty()
                 : reference(row, row, part)
-                        .or(() -> Optional.of(
-                                        exchange.run.localColumns().shared(exchange.run.serverModel(rows.getManager())))
-                                .filter(model -> Objects.requireNonNull(drafts.get(List.of(row, row)))
+                        .or(() -> Optional.of(exchange.serverReferences())
+                                .filter(server -> Objects.requireNonNull(drafts.get(List.of(row, row)))
                                                 .model
                                                 .test(part)
-                                        && model.size(1) == rows.size(1)))
+                                        && server.start().size(1) == rows.size(1))
+                                .map(server -> server.modelOrMedian(() -> rows)))
                         .or(() -> Optional.of(rows.get(Rows.at(0)).zerosLike()));
         return Mixer.centred(
                 exchange,

@@ -44,7 +44,7 @@ public final class Exchange implements Network {
     private final Supplier<NDArray> roundStart;
     private final Map<String, Broadcast> byName = new LinkedHashMap<>();
     private final List<String> unnamed = new ArrayList<>();
-    private final List<String> names = new ArrayList<>();
+
     private int peerCalls, phases;
     private Optional<BitSet> uploads = Optional.empty(); // the rows whose last ones have arrived
     private int lastUpload; // its position in the traffic
@@ -118,7 +118,7 @@ public final class Exchange implements Network {
     }
 
     private DenseRows rows(NDList parts, MessageRules rules) {
-        Broadcast way = toAll(id(rules).name());
+        Broadcast way = toAll(rules.spec().name());
         MessageId id = way.next().as(rules.spec());
         int phase = phaseOf(id);
         now = now.at(phase);
@@ -207,11 +207,9 @@ public final class Exchange implements Network {
         return Pipeline.pass(envelopes, (sent, arrived) -> envelopes.inboxes(envelopes.stepped(sent, arrived)));
     }
 
-    /** The identity of a named message, whose name is noted. */
+    /** The identity of a named message. */
     MessageId id(MessageRules rules) {
-        MessageId id = new MessageId(rules.spec().name(), 0).as(rules.spec());
-        if (id.named()) names.add(id.name());
-        return id;
+        return new MessageId(rules.spec().name(), 0).as(rules.spec());
     }
 
     @Override
@@ -353,6 +351,6 @@ public final class Exchange implements Network {
     /** The exchange took place. */
     public void commit() {
         store.commit();
-        memory.pattern.ended(unnamed, names);
+        memory.pattern.ended(unnamed);
     }
 }

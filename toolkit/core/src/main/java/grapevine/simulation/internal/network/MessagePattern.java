@@ -1,16 +1,13 @@
 package grapevine.simulation.internal.network;
 
 import grapevine.simulation.internal.plan.RunPlan;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /** Refuses messages that a network with a memory cannot recognise: unnamed ones that differ from those before. */
 final class MessagePattern {
-    private static final int MANY_ROUNDS = 20;
-    private final Set<String> names = new HashSet<>();
+
     private final RunPlan plan;
-    private int withNewNames; // exchanges in a row
+
     private List<String> last = List.of(); // of the last exchange that had any
 
     MessagePattern(RunPlan plan) {
@@ -43,14 +40,8 @@ final class MessagePattern {
                     + "; give each a name, as in round.messages().named(\"model\").mix(X)");
     }
 
-    /** The exchange took place, with these unnamed and named messages. */
-    void ended(List<String> unnamed, List<String> named) {
+    /** The exchange took place, with these unnamed messages. */
+    void ended(List<String> unnamed) {
         if (!unnamed.isEmpty()) last = unnamed;
-        if (withNewNames >= MANY_ROUNDS || named.isEmpty() || !plan.keepsMessages()) return;
-        withNewNames = names.addAll(named) ? withNewNames + 1 : 0;
-        if (withNewNames == MANY_ROUNDS)
-            System.err.println("warning: " + plan.algorithm().getClass().getSimpleName()
-                    + " has used a new name in each of " + MANY_ROUNDS
-                    + " rounds. Late messages and compressed copies wait for the next call with the same name.");
     }
 }

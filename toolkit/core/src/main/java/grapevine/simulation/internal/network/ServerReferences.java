@@ -76,8 +76,7 @@ final class ServerReferences extends ModelReferences {
      * The row around which a server's defence merges a part: its reference, which for a model is the server's. Empty if
      * the server has no model for the array of a {@code mix(A)}.
      *
-     * @param uploads gives the rows that have arrived, whose median is the centre if clients began at different models
-     *
+     * @param uploads gives the rows that have arrived
      */
     Optional<NDArray> centre(MessageId id, int part, NDList parts, MessageRules rules, Supplier<NDArray> uploads) {
         NDArray A = Fusion.read(parts.get(part));
@@ -89,12 +88,16 @@ final class ServerReferences extends ModelReferences {
             return Optional.empty();
         if (!rules.spec().isRelativeToZero(part, A)) {
             centredModels |= alone;
-            NDArray model = exchange.run.localColumns().shared(exchange.run.serverModel(A.getManager()));
-            if (model.size(1) == A.size(1) && (!alone || exchange.plan.endsWithExchange()))
-                return Optional.of(Windows.equalRows(start()) ? model : median(uploads.get()));
+            if (start().size(1) == A.size(1) && (!alone || exchange.plan.endsWithExchange()))
+                return Optional.of(modelOrMedian(uploads));
             if (alone) return Optional.empty();
         }
         return Optional.of(A.get(Rows.at(0)).zerosLike());
+    }
+
+    /** The server's model, shape (1, d), or the median of the uploads if the clients began at different models. */
+    NDArray modelOrMedian(Supplier<NDArray> uploads) {
+        return Windows.equalRows(start()) ? Rows.window(start(), 0, start().getManager()) : median(uploads.get());
     }
 
     private static NDArray median(NDArray uploads) {

@@ -14,6 +14,7 @@ import grapevine.core.NotFinite;
 import grapevine.core.internal.Activity;
 import grapevine.core.internal.CommonStart;
 import grapevine.core.internal.networks.NetworkTask;
+import grapevine.machine.Windows;
 import grapevine.machine.internal.fusion.SparseRows;
 import grapevine.simulation.internal.RealPeer;
 import grapevine.simulation.internal.Rows;
@@ -92,6 +93,7 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
     private Transport transport = Transport.SIMULATED;
     private Optional<IntFunction<Activity>> activity = Optional.empty(); // by round, once the algorithm has asked
     private double totalSamples; // 0: not counted yet
+    private boolean serverHasModel; // false until it is known
 
     /**
      * @param base owns all native memory of the run
@@ -237,6 +239,7 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
     public final void replace(S other, int rounds) {
         state = other;
         round = rounds;
+        serverHasModel = false;
         freeRound();
         forgetActivity();
     }
@@ -359,9 +362,16 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
         activity = Optional.empty();
     }
 
-    @Override
-    public NDArray serverModel(NDManager owner) {
-        return Rows.window(state.models(), 0, owner);
+    /** Whether the clients have held the same model, up to the rounding of a mean, at the start of this round or an earlier one. */
+    final boolean serverHasModel() {
+        NDArray X = state.models();
+        serverHasModel = serverHasModel || Windows.equalRows(X);
+        if (serverHasModel || SparseRows.of(X).isPresent()) return serverHasModel;
+        try (NDManager scope = newManager()) {
+            NDArray rows = shared(X, scope);
+            serverHasModel = DivergenceSearch.nearlyEqual(rows, Rows.window(rows, 0, scope));
+        }
+        return serverHasModel;
     }
 
     @Override

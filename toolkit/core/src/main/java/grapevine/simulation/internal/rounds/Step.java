@@ -8,6 +8,7 @@ import grapevine.core.Records;
 import grapevine.core.Round;
 import grapevine.core.internal.PhasedRound;
 import grapevine.core.internal.RepeatedSteps;
+import grapevine.core.internal.ServerModel;
 import grapevine.core.internal.UploadEffects;
 import grapevine.machine.internal.fusion.Fusion;
 import grapevine.simulation.internal.States;
@@ -22,7 +23,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /** One step of the clients that are active in it, all at once: the {@link Round} that an algorithm gets. */
-public final class Step extends LocalStep implements Round, UploadEffects, PhasedRound, RepeatedSteps {
+public final class Step extends LocalStep implements Round, UploadEffects, ServerModel, PhasedRound, RepeatedSteps {
     final Execution<?> execution;
     final Network network;
     private final StepMessages messages;
@@ -165,6 +166,11 @@ public final class Step extends LocalStep implements Round, UploadEffects, Phase
     @Override
     public boolean mixesOwnRow() {
         return !plan.served();
+    }
+
+    @Override
+    public boolean serverHasModel() {
+        return execution.serverHasModel();
     }
 
     @Override

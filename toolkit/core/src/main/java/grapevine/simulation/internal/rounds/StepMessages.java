@@ -12,6 +12,7 @@ import grapevine.core.Messages.Message;
 import grapevine.core.NamedMessage;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
+import grapevine.core.internal.ServerModel;
 import grapevine.machine.internal.fusion.Fusion;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.cost.Overlap;
@@ -580,6 +581,7 @@ public final class StepMessages implements Messages {
     @Override
     public NDArray staleModels(NDArray X) {
         if (plan.timing().buffer() == 0) return X;
+        if (!step.serverHasModel()) throw ServerModel.refusal("buffer(uploads)");
         Shape models =
                 new Shape(step.clients.length, step.execution.state().models().size(1));
         Records.require(
