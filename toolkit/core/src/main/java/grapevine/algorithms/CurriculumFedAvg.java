@@ -127,8 +127,7 @@ public record CurriculumFedAvg(double learningRate, Order order, Scoring scoring
         int[] H = local.clientSteps();
         NDArray Y = local.descend(X, round.scheduled(learningRate), local.steps(), k -> pools(ordered, k, H)); // (2)
         NDArray mean = round.messages().relativeTo(LAST_EXCHANGE).mix(Y); // (3)
-        return new State(
-                round.messages().reachServer() ? mean : X, Y, state.trained().onesLike());
+        return new State(mean, Y, state.trained().onesLike());
     }
 
     /** The examples from which each client draws in step k. */

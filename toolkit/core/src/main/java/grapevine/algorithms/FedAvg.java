@@ -90,9 +90,11 @@ public record FedAvg(double learningRate, OuterOptimizer outer)
     static State served(State state, NDArray Y, OuterOptimizer outer, Round round) {
         NDArray X = state.models(),
                 mean = Served.answer(round.messages().relativeTo(LAST_EXCHANGE).mix(Y));
-        if (!round.messages().reachServer()) return new State(round.messages().keepLocalLayers(X, Y), state.memory());
-        if (!ServerModel.exists(round)) // so there is nothing to step from
-        return new State(round.messages().keepLocalLayers(X.zerosLike().add(mean), Y), state.memory());
+        if (!round.messages().reachServer())
+            return new State(ServerModel.exists(round) ? round.messages().keepLocalLayers(X, Y) : Y, state.memory());
+        // An outer step needs a model to begin at.
+        if (!ServerModel.exists(round))
+            return new State(round.messages().keepLocalLayers(X.zerosLike().add(mean), Y), state.memory());
         NDArray x = Served.answer(X);
         OuterOptimizer.Update update = outer.step(round.messages().zeroLocalLayers(mean.sub(x)), state.memory());
         NDArray next = X.zerosLike().add(x.add(update.change())); // (2)

@@ -56,6 +56,6 @@ public record FineTunedFedAvg(double learningRate) implements Served<FineTunedFe
         NDArray Y = round.local()
                 .descend(X, round.scheduled(learningRate), round.local().steps()); // (1)
         NDArray mean = round.messages().relativeTo(LAST_EXCHANGE).mix(Y); // (2)
-        return new State(round.messages().reachServer() ? mean : X, Y);
+        return new State(mean, Y);
     }
 }

@@ -51,7 +51,10 @@ public interface Server extends Party {
         throw new UnsupportedOperationException("sent(name) needs the round of an experiment, got " + this);
     }
 
-    /** The clients that it has drawn for this round, in ascending order. Under churn, some leave after their download. */
+    /**
+     * The clients that it has drawn for this round, in ascending order. Under churn, some leave after their download. Once
+     * clients have uploaded, it leaves out those that have missed a deadline.
+     */
     List<Integer> participants();
 
     /**

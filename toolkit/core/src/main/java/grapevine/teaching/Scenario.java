@@ -104,6 +104,12 @@ record Scenario(Setup setup, String calls, boolean data, boolean batchNorm) {
             all.addAll(sampled.each("channel", perfect, lossy, sparse, perfect.compressAnswers(new TopK(0.4))));
             all.addAll(
                     each("channel", perfect.compressAnswers(new Quantized(4)), sparse.compressAnswers(new TopK(0.4))));
+            Scenario personal = learning.with("trainWith", List.of(new LocalLayers(1)));
+            all.addAll(personal.each("channel", sparse, perfect.compressAnswers(new TopK(0.4))));
+            all.add(personal.with("attack", flipping));
+            all.add(learning.with("topology", Topology.federated(N, 1))
+                    .with("differentStarts", true)
+                    .with("channel", perfect.drop(0.8)));
             all.addAll(each("timing", timed.deadline(1.5), timed.waitFor(3), timed.buffer(2)));
             all.add(normalised.with("topology", sampled.setup.topology()));
         } else {

@@ -348,7 +348,8 @@ class AlgorithmLawsTest {
     @ParameterizedTest
     @MethodSource("served")
     void whoEndsWithTheExchangeHasTheServersModel(Algorithm<?> algorithm) {
-        Task bowls = new Bowls(SmallTasks.common(N, 10), SmallTasks.random(N, 11), 1);
+        double[][] start = accepts(algorithm, RING) ? SmallTasks.random(N, 10) : SmallTasks.common(N, 10);
+        Task bowls = new Bowls(start, SmallTasks.random(N, 11), 1);
         double[][] after = SmallTasks.models(SmallTasks.plan(algorithm, SERVED, bowls), 2);
         boolean same = Arrays.stream(after).allMatch(model -> Arrays.equals(model, after[0]));
         assertEquals(

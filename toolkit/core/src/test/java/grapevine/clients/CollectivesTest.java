@@ -12,6 +12,7 @@ import grapevine.Experiment;
 import grapevine.Run;
 import grapevine.algorithms.GossipSgd;
 import grapevine.algorithms.ParallelSgd;
+import grapevine.attacks.Dissensus;
 import grapevine.channel.ConstantTime;
 import grapevine.channel.Quantized;
 import grapevine.channel.TopK;
@@ -152,6 +153,7 @@ class CollectivesTest {
         Experiment sparse = RING.algorithm(GATHER).channel(c -> c.compress(largest));
         assertEquals(2 * (8 + 4), after(1, sparse).bytes());
         assertEquals(List.of(), notes(sparse));
+        ClientFixtures.assertRefusal("got a LinkAttack", sparse.attack(1, new Dissensus()));
 
         assertTrue(assertThrows(IllegalArgumentException.class, () -> sparse.channel(c -> c.compress(new TopK(0.3)))
                         .run(1))

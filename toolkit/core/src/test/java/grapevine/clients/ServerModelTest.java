@@ -13,8 +13,11 @@ import grapevine.algorithms.FedAvg;
 import grapevine.algorithms.FedFix;
 import grapevine.algorithms.FedNova;
 import grapevine.algorithms.FedSpeed;
+import grapevine.algorithms.GossipSgd;
+import grapevine.algorithms.LocalOnly;
 import grapevine.algorithms.OuterSgd;
 import grapevine.channel.ConstantTime;
+import grapevine.channel.Quantized;
 import grapevine.consensus.CentredClipping;
 import grapevine.core.Algorithm;
 import grapevine.core.Server;
@@ -23,6 +26,8 @@ import grapevine.graph.GraphSequence;
 import grapevine.graph.Topology;
 import grapevine.privacy.DpFedAvg;
 import grapevine.tasks.Agreement;
+import grapevine.tasks.Quadratic;
+import grapevine.training.LocalLayers;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +35,10 @@ import org.junit.jupiter.api.Test;
 class ServerModelTest {
     private static final Phased WRITTEN = new Phased(all -> {
         all.server(Server::shareModel);
-        all.clients(me -> me.sendToServer("model", me.model().weights()));
+        all.clients(me -> {
+            me.model().train(0.1);
+            me.sendToServer("model", me.model().weights());
+        });
         all.server(server -> server.model().set(server.inbox("model").weightedMean()));
     });
 
@@ -87,6 +95,36 @@ class ServerModelTest {
                             .task(Agreement.from(1, 2, 4, 9))
                             .timing(t -> t.compute(new ConstantTime(1)).buffer(2))
                             .algorithm(algorithm));
+    }
+
+    /** Each client steps a tenth of the way to ten times its start. */
+    @Test
+    void clientsKeepTheirWorkIfNoUploadReachesAServerWithoutAModel() {
+        double[][] ones = {{1}, {1}, {1}, {1}}, centres = {{10}, {20}, {40}, {80}};
+        Run apart = Experiment.ring(4)
+                .task(Quadratic.of(ones, centres))
+                .algorithm(new LocalOnly(0.1))
+                .run(1);
+        for (Algorithm<?> algorithm :
+                List.of(new FedAvg(0.1), new GossipSgd(0.1), new ClientFixtures.Gossip(0.1), WRITTEN)) {
+            Run run = apart.fork(e -> e.topology(Topology.federated(4, 4))
+                            .channel(c -> c.drop(0.999))
+                            .algorithm(algorithm))
+                    .run(1);
+            assertArrayEquals(new double[] {1.9, 3.8, 7.6, 15.2}, column(run.models()), 1e-12, algorithm::toString);
+            assertEquals(4 * 8, run.history().last().bytes(), algorithm::toString);
+        }
+    }
+
+    @Test
+    void aSharedBodyIsFedAvgWithALocalHeadAlsoFromDifferentStarts() {
+        Experiment e = ClientFixtures.SERVED.differentStarts().channel(c -> c.compress(new Quantized(8)));
+        Run shipped = e.trainWith(new LocalLayers(1)).algorithm(new FedAvg(0.1)).run(2),
+                written =
+                        e.algorithm(new ClientFixtures.Averaging(0.1, List.of("body")))
+                                .run(2);
+        ClientFixtures.assertRows(shipped.models(), written.models(), 1e-4);
+        assertEquals(shipped.history().last().bytes(), written.history().last().bytes());
     }
 
     @Test

@@ -31,13 +31,6 @@ final class ClientForms {
 
     private ClientForms() {}
 
-    /** The shipped algorithms' models are the server's, so their shared layers stay as they were if no upload arrives. */
-    private static void beginAgainIfUnanswered(Client me, boolean localHead) {
-        Learner shared = localHead ? me.model().part("body") : me.model();
-        if (!me.inbox("unused").isEmpty())
-            shared.set(me.memory().get("x").get(":{}", shared.layout().size()));
-    }
-
     record Gossip() implements ClientAlgorithm {
         @Override
         public void round(Federation all) {
@@ -73,30 +66,15 @@ final class ClientForms {
         }
     }
 
-    /**
-     * Clients with their {@code ownStarts} train from these until the server has answered, as the shipped ones do.
-     */
-    record Averaging(boolean ownStarts, boolean localHead) implements ClientAlgorithm {
+    record Averaging() implements ClientAlgorithm {
         @Override
         public void round(Federation all) {
-            if (!ownStarts) all.server(Server::shareModel);
+            all.server(Server::shareModel);
             all.clients(me -> {
-                me.memory().put("x", me.model().weights());
                 me.model().train(RATE);
                 me.sendToServer("model", me.model().weights());
             });
-            all.server(server -> {
-                if (ownStarts
-                        && server.inbox("model").isEmpty()
-                        && !server.memory().has("answered")) {
-                    server.sendToClients("unused", zeros(server));
-                    return;
-                }
-                server.memory().put("answered", 1);
-                server.model().set(server.inbox("model").weightedMean());
-                if (ownStarts) server.shareModel();
-            });
-            all.clients(me -> beginAgainIfUnanswered(me, localHead));
+            all.server(server -> server.model().set(server.inbox("model").weightedMean()));
         }
     }
 
@@ -127,14 +105,12 @@ final class ClientForms {
             });
             all.server(server -> {
                 boolean first = ownStarts && !server.memory().has("c");
-                if (first && server.inbox("update").isEmpty())
-                    server.sendToClients("unused", common(server), common(server));
                 NDList mean = server.inbox("update").weightedMeans();
                 server.model().set(mean.get(0));
                 server.memory().put("c", common(server).add(mean.get(1).mul(server.participantsShare())));
                 if (first) download(server);
             });
-            all.clients(me -> beginAgainIfUnanswered(me, localHead));
+
             if (ownStarts) all.clients(me -> me.inbox("c")); // the next round brings it again
         }
 
@@ -150,7 +126,7 @@ final class ClientForms {
         private void train(Client me, double eta) {
             Learner model = me.model();
             NDArray x = model.weights(), c = me.inbox("c").valueOr(x.zerosLike());
-            me.memory().put("x", x);
+
             NDArray correction = c.sub(me.memory().get("c", x.zerosLike()));
             me.repeat(
                     me.steps(),
@@ -189,13 +165,13 @@ final class ClientForms {
 
     /** The case with its algorithm written client by client. */
     static Case twin(Case c) {
-        boolean ownStarts = c.has("differentStarts") || c.problem() == Problem.BOWLS;
+        boolean ownStarts = (c.has("differentStarts") && c.problem().hasData()) || c.problem() == Problem.BOWLS;
         boolean localHead = c.options().contains(new Option("trainWith", new LocalLayers(1)));
         Compression compression = (Compression) c.value("compress");
         List<ClientAlgorithm> twins = List.of(
                 new Gossip(),
                 new Tracking(),
-                new Averaging(ownStarts, localHead),
+                new Averaging(),
                 new Scaffolding(
                         ownStarts,
                         c.has("consensus"),

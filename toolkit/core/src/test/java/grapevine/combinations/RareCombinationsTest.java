@@ -115,9 +115,15 @@ class RareCombinationsTest {
 
     @Test
     void scaffoldEqualsItsTwinIfAllFirstUploadsAreLost() {
-        List<Option> options = List.of(new Option("drop", 0.5), new Option("differentStarts", true));
-        Case c = new Case(Topology.federated(Problem.CLIENTS, 6), Problem.PARABOLAS, new Scaffold(0.1), options, 16);
-        assertEquals("same", ClientForms.check(c));
+        for (Problem problem : List.of(Problem.PARABOLAS, Problem.BOWLS)) {
+            Case c = new Case(
+                    Topology.federated(Problem.CLIENTS, 6),
+                    problem,
+                    new Scaffold(0.1),
+                    List.of(new Option("drop", 0.5)),
+                    16);
+            assertEquals("same", ClientForms.check(c));
+        }
     }
 
     @Test

@@ -193,6 +193,11 @@ enum CorrectedRule {
             "compression could build on models that only one end had",
             setup -> setup.channel().compressAnswers() != null
                     || (compresses(setup) && (setup.served() || is(setup, RelaySum.class, SybilWall.class)))),
+    UNSENT_START(
+            7,
+            "",
+            "the server began with client 0's model",
+            setup -> setup.served() && setup.training().differentStarts()),
     PREDICTED_EXCHANGES(
             7,
             "predictedExchanges",

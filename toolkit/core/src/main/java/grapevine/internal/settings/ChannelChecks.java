@@ -3,6 +3,7 @@ package grapevine.internal.settings;
 import static grapevine.core.Records.require;
 
 import grapevine.channel.Channel;
+import grapevine.core.LinkAttack;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.SamplingProtocol;
 import grapevine.graph.Topology;
@@ -47,6 +48,9 @@ record ChannelChecks(Setup setup) {
                     needs + "a server that adds up its uploads, got consensus(operator)" + ONE);
             return;
         }
+        require(
+                setup.attack() == null || !(setup.attack().underlying() instanceof LinkAttack),
+                needs + "one message from each client, got a LinkAttack" + ONE);
         require(
                 channel.reliable(),
                 needs + "links without faults on a graph, since each passes on the messages of all" + ONE);

@@ -46,6 +46,7 @@ public final class ClientRun {
     final ClientMemory memory;
     private final NDManager base;
     private final NetworkType common;
+    private final ModelPart sharedPart;
     private final Map<List<?>, Batches> batches = new HashMap<>();
 
     /** The weights with which a client is tested, and whether the server has them. */
@@ -65,6 +66,10 @@ public final class ClientRun {
         this.base = base;
         algorithm = (ClientAlgorithm) plan.algorithm();
         common = NetworkType.of(plan.task());
+        List<String> local = localColumns.any()
+                ? plan.training().localParameters().among(plan.task().parameterNames())
+                : List.of();
+        sharedPart = local.isEmpty() ? common.parameters() : common.parameters().where(name -> !local.contains(name));
         predicts = hasOwnPrediction(algorithm);
         require(
                 algorithm.stepsItself(),
@@ -115,9 +120,12 @@ public final class ClientRun {
 
     /** The parameters that the experiment's options do not keep local. */
     ModelPart sharedPart() {
-        if (!localColumns.any()) return common.parameters();
-        List<String> local = plan.training().localParameters().among(plan.task().parameterNames());
-        return common.parameters().where(name -> !local.contains(name));
+        return sharedPart;
+    }
+
+    /** What a message carries of a part: of the whole model, all but its local layers. */
+    ModelPart sent(ModelPart part) {
+        return localColumns.any() && part.equals(common.parameters()) ? sharedPart : part;
     }
 
     /** The parts of a message to or from a server, with zeros for the local layers that were left out. */

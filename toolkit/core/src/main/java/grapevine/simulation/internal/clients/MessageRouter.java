@@ -12,6 +12,7 @@ import grapevine.core.internal.networks.ModelPart;
 import grapevine.machine.Windows;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.cost.Overlap;
+import grapevine.simulation.internal.cost.Traffic;
 import grapevine.simulation.internal.cost.Transfer;
 import grapevine.simulation.internal.local.ClientMemory;
 import grapevine.simulation.internal.local.LocalStep;
@@ -107,9 +108,15 @@ final class MessageRouter {
     /** Whether all clients began the round with the same weights in a part of their models, which are then the server's. */
     boolean heldByAll(ModelPart part) {
         return !MixedArchitectures.in(plan.task())
-                && common.computeIfAbsent(part, first -> models.filter(X -> Windows.equalRows(X)
-                                || (!part.isWhole() && Windows.equalRows(part.pack(Rows.view(X, step.scope)))))
+                && common.computeIfAbsent(run.sent(part), sent -> models.filter(
+                                X -> Windows.equalRows(X) || (!sent.isWhole() && equalIn(sent, X)))
                         .isPresent());
+    }
+
+    private boolean equalIn(ModelPart part, NDArray X) {
+        NDArray rows = Rows.view(X, step.scope);
+        return part.ranges().stream()
+                .allMatch(range -> Windows.equalRows(rows.get(":, {}:{}", range.from(), range.to())));
     }
 
     /** The part of the server's model of which clients have uploaded their versions under a name, if they have. */
@@ -137,7 +144,8 @@ final class MessageRouter {
                 "arrived(name) needs the name of its upload from an earlier phase of this round, got \""
                         + Quoted.of(String.valueOf(name)) + '"');
         if (plan.channel().drop() > 0 && plan.hasOwnServer())
-            network.traffic().ifPresent(traffic -> traffic.acknowledge(Objects.requireNonNull(uploadCalls.get(name))));
+            network.traffic()
+                    .ifPresent(traffic -> traffic.acknowledge(Objects.requireNonNull(uploadCalls.get(name)), true));
         return uploads.inbox().apply(Message.SERVER).stream().anyMatch(one -> one.sender() == client);
     }
 
@@ -314,6 +322,13 @@ final class MessageRouter {
         int calls = windows().size();
         if (plan.hasOwnServer())
             new DeclaredEnvelopes((Exchange) network, rules, Transfer.Leg.FROM_SERVER, drafts, step.scope).send();
+        int[] dropouts = step.local.outcome().dropouts();
+        boolean toAll = !weights.isEmpty()
+                || outbox.values().stream()
+                        .flatMap(byReceiver -> byReceiver.keySet().stream())
+                        .anyMatch(receiver ->
+                                receiver == OutgoingMessage.TO_ALL || Arrays.binarySearch(dropouts, receiver) >= 0);
+        if (plan.hasOwnServer() && !toAll && hasUploads()) network.traffic().ifPresent(Traffic::replied);
         // The server does not wait for gradients, but clients need its model before their next one.
         windows().subList(calls, windows().size()).forEach(window -> Arrays.fill(window.sent(), 0));
         if (weights.isEmpty()) travel(calls, outbox.keySet());
@@ -386,6 +401,11 @@ final class MessageRouter {
         return uploadCalls.containsKey(name);
     }
 
+    /** Whether clients have sent the server anything in this round. */
+    boolean hasUploads() {
+        return !uploadCalls.isEmpty();
+    }
+
     /** Whether uploads have reached the server under a name, or were sent only under others. */
     boolean hasOthersThan(String name) {
         return wasUploaded(name)
@@ -395,7 +415,7 @@ final class MessageRouter {
                         .apply(Message.SERVER)
                         .stream()
                         .anyMatch(one -> one.weight() > 0)
-                : !uploadCalls.isEmpty();
+                : hasUploads();
     }
 
     /**

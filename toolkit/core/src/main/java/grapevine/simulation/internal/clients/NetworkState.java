@@ -107,7 +107,7 @@ final class NetworkState {
 
     /** Whether all of a part has come from a message in this round. */
     boolean hasReceived(ModelPart part) {
-        return received.filter(some -> some.isWhole() || !part.overlaps(some.rest()))
+        return received.filter(some -> some.isWhole() || !round.run().sent(part).overlaps(some.rest()))
                 .isPresent();
     }
 

@@ -49,13 +49,14 @@ public final class Phases implements Federation {
     private volatile boolean inPhase, scheduled;
 
     /**
-     * The work of a server's clients under a buffer.
+     * The work of a server's clients in virtual time.
      *
      * @param ages how many rounds ago the client of each row began
      * @param unfinished the rounds in which those jobs began that had not ended before this round
+     * @param late the clients that were drawn for this round, and miss its end
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared or changed
-    public record Jobs(int[] ages, Set<Integer> unfinished) {}
+    public record Jobs(int[] ages, Set<Integer> unfinished, List<Integer> late) {}
 
     /**
      * Begins a round.
@@ -94,6 +95,7 @@ public final class Phases implements Federation {
             if (outcome.present(step.clients[row]) && outcome.computes(step.clients[row]))
                 participants.add(client(row, X));
         server.dropouts = IntStream.of(outcome.dropouts()).boxed().toList();
+        server.late = jobs.late();
         if (participants.isEmpty() && server.dropouts.isEmpty()) return X;
         router.models = Optional.of(all);
         network.overlap().ifPresent(overlap -> overlap.follow(progress()));

@@ -36,6 +36,7 @@ final class RoundServer extends RoundParty implements Server {
     private final List<RoundClient> participants;
     private final DoubleSupplier share;
     List<Integer> dropouts = List.of(); // who were drawn, and leave after their download
+    List<Integer> late = List.of(); // for whom it will stop waiting
     private final Map<String, Map<Integer, OutgoingMessage>> outbox = new LinkedHashMap<>(); // by name and receiver
     private final Map<String, SentMessage> last = new HashMap<>(); // by name
     private final List<SharedWeights> downloads = new ArrayList<>(); // of this phase
@@ -202,7 +203,12 @@ final class RoundServer extends RoundParty implements Server {
 
     @Override
     public List<Integer> participants() {
-        return Stream.concat(present().stream(), dropouts.stream()).sorted().toList();
+        boolean waiting = round.router().filter(MessageRouter::hasUploads).isEmpty();
+        return Stream.of(present(), dropouts, waiting ? late : List.<Integer>of())
+                .flatMap(List::stream)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** The participants that stay. */

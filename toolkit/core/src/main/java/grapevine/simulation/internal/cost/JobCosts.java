@@ -3,6 +3,7 @@ package grapevine.simulation.internal.cost;
 import grapevine.core.internal.messages.EqualJobs;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,13 +38,14 @@ public final class JobCosts {
     /** Empty until the client has been seen at work in this round. */
     public Optional<Cost> of(int client) {
         if (!seen.containsKey(client))
-            fixed.ifPresent(calls -> add(new int[] {client}, calls, new int[1], i -> true, new Overlap(0)));
+            fixed.ifPresent(
+                    calls -> add(new int[] {client}, calls, new BitSet(), new int[1], i -> true, new Overlap(0)));
         return Optional.ofNullable(seen.get(client));
     }
 
     /** Learns from a step in which some clients took part, and each row computed so many undeclared gradients. */
     public void observe(Traffic sent, int[] undeclared, IntPredicate taking) {
-        add(sent.clients, sent.timed(0), undeclared, taking, sent.overlap);
+        add(sent.clients, sent.timed(0), sent.replies, undeclared, taking, sent.overlap);
         if (plan.algorithm() instanceof EqualJobs
                 && plan.channel().compress() == null
                 && !plan.compressesAnswers()
@@ -56,13 +58,19 @@ public final class JobCosts {
                 call.links(), call.leg(), List.of(new Transfer.Size(0, 0, call.bytes() / call.messages())));
     }
 
-    private void add(int[] clients, List<Transfer> calls, int[] undeclared, IntPredicate taking, Overlap overlap) {
+    private void add(
+            int[] clients,
+            List<Transfer> calls,
+            BitSet replies,
+            int[] undeclared,
+            IntPredicate taking,
+            Overlap overlap) {
         Durations durations = new Durations(plan, clients);
         durations.links(calls, exchange);
         Map<Integer, List<Long>> downloads = new HashMap<>();
-        for (Transfer call : calls)
-            if (call.leg() == Transfer.Leg.FROM_SERVER)
-                call.forEach((same, row, bytes) -> downloads
+        for (int k = 0; k < calls.size(); k++)
+            if (calls.get(k).leg() == Transfer.Leg.FROM_SERVER && !replies.get(k))
+                calls.get(k).forEach((same, row, bytes) -> downloads
                         .computeIfAbsent(row, first -> new ArrayList<>())
                         .add(bytes));
         for (int row = 0; row < clients.length; row++)

@@ -8,11 +8,14 @@ import grapevine.simulation.internal.links.Delivery;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -32,7 +35,10 @@ public final class Traffic {
     private final boolean inRing, compressesAnswers;
     private final NavigableMap<Integer, Integer> together = new TreeMap<>(); // ranges of the first exchange's calls
     public final List<Long> toDropouts = new ArrayList<>(); // the bytes of each message to a client that has left
-    private final Set<Integer> acknowledged = new TreeSet<>(); // the positions of uploads in the last exchange
+    private final NavigableSet<Integer> acknowledged = new TreeSet<>(); // the positions of uploads in the last exchange
+    private final Set<Integer> counted = new HashSet<>(); // those whose acknowledgements have been counted
+    private boolean awaited; // whether clients have asked for an acknowledgement that is not yet counted
+    final BitSet replies = new BitSet(); // the calls from the server that no client gets who has left or is late
 
     public Traffic(RunPlan plan, int[] clients) {
         this.clients = clients;
@@ -51,6 +57,7 @@ public final class Traffic {
 
     public void beginExchange() {
         exchanges.add(new ArrayList<>());
+        counted.clear();
     }
 
     /** The calls of the first exchange. */
@@ -108,6 +115,12 @@ public final class Traffic {
         add(links, Transfer.Leg.FROM_SERVER, ofParticipants(links, answer));
     }
 
+    /** Counts an upload for each participant, and a call without answers. */
+    public void unanswered(Delivery links, long each) {
+        add(links, Transfer.Leg.TO_SERVER, ofParticipants(links, client -> each));
+        add(links, Transfer.Leg.FROM_SERVER, List.of());
+    }
+
     private List<Transfer.Size> ofParticipants(Delivery links, IntToLongFunction bytes) {
         return Arrays.stream(links.graph().participating())
                 .mapToObj(i -> new Transfer.Size(i, i, bytes.applyAsLong(clients[i])))
@@ -149,19 +162,44 @@ public final class Traffic {
         add(new Transfer.Listed(links, leg, all), leg != Transfer.Leg.BETWEEN_CLIENTS);
     }
 
-    /** The server tells each sender of a call of the last exchange whether its upload has arrived. */
-    public synchronized void acknowledge(int call) {
+    /**
+     * The server tells each sender of a call of the last exchange whether its upload has arrived.
+     *
+     * @param asked whether the senders need to know that before they send again
+     */
+    public synchronized void acknowledge(int call, boolean asked) {
+        if (counted.contains(call)) return;
         acknowledged.add(call);
+        awaited |= asked;
     }
 
-    /** Ends an exchange. Each acknowledgement is one byte in the server's last message, or else a message of its own. */
-    public void countAcknowledgements() {
+    /** Clients are about to send again, so the acknowledgements for which they have asked have arrived. */
+    public void beginPhase() {
+        if (awaited) countAcknowledgements(false);
+    }
+
+    /** The server has sent its last call only to clients that are still there. */
+    public void replied() {
+        replies.set(lastCall());
+    }
+
+    /**
+     * Each acknowledgement is one byte in a message that the server has sent since, or else a message of its own. When the
+     * exchange has ended, the download with which it began stands for that of the next round.
+     */
+    public void countAcknowledgements(boolean ended) {
         if (acknowledged.isEmpty()) return;
         List<Transfer> calls = exchanges.get(exchanges.size() - 1);
         Map<Integer, Long> byRow = new TreeMap<>();
         Transfer.Visitor each = (row, same, size) -> byRow.merge(row, 1L, Long::sum);
         acknowledged.forEach(call -> calls.get(call).forEach(each));
+        long downloads = ended
+                ? calls.stream()
+                        .takeWhile(call -> call.leg() == Transfer.Leg.FROM_SERVER)
+                        .count()
+                : 0;
         int last = IntStream.range(0, calls.size())
+                .filter(k -> !awaited || k < downloads || k > acknowledged.last())
                 .filter(k ->
                         calls.get(k) instanceof Transfer.Listed && calls.get(k).leg() == Transfer.Leg.FROM_SERVER)
                 .max()
@@ -173,15 +211,22 @@ public final class Traffic {
                 byRow.entrySet().stream()
                         .map(one -> new Transfer.Size(one.getKey(), one.getKey(), one.getValue()))
                         .toList());
+        counted.addAll(acknowledged);
         acknowledged.clear();
+        awaited = false;
         if (last >= 0) replace(last, answers);
-        else count(answers);
+        else {
+            count(answers);
+            replied();
+        }
     }
 
     /** Counts the last exchange's messages from the server to all participants for so many more clients, who have left. */
     public void countDropouts(int dropouts, int participants) {
-        for (Transfer call : exchanges.get(exchanges.size() - 1))
-            if (call instanceof Transfer.Listed all
+        List<Transfer> calls = exchanges.get(exchanges.size() - 1);
+        for (int k = 0; k < calls.size(); k++)
+            if (calls.get(k) instanceof Transfer.Listed all
+                    && !replies.get(k)
                     && all.leg() == Transfer.Leg.FROM_SERVER
                     && all.messages() == participants
                     && participants > 0) {

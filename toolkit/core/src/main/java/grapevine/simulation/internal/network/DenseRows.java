@@ -202,8 +202,10 @@ record DenseRows(Exchange exchange, Broadcast way, MessageId id, NDList parts, M
         long[] bytes = encoded.bytes;
         long answer = links.hasNeighbors() ? bytes[0] : Traffic.bytes(parts);
         boolean neighbours = links.hasNeighbors() && links.graph().participants() == 0;
-        // Nobody is answered if all clients are absent.
-        if (plan().compressesAnswers() && links.graph().participants() > 0)
+        // Nobody is answered if all clients are absent, or if the server has neither an upload nor a model.
+        if (!links.hasNeighbors() && links.graph().participants() > 0 && !links.served && !exchange.run.holdsOneModel())
+            exchange.traffic.unanswered(links, bytes[0]);
+        else if (plan().compressesAnswers() && links.graph().participants() > 0)
             exchange.traffic.viaServer(links, bytes[0], new MeanAnswer(exchange, encoded, rules).bytes(parts));
         else if (neighbours && rules.resends(parts) && backlog().needed())
             exchange.traffic.between(links, withBacklog(bytes));
@@ -213,7 +215,7 @@ record DenseRows(Exchange exchange, Broadcast way, MessageId id, NDList parts, M
                     links, List.of(new Transfer.Size(0, 1, bytes[0]), new Transfer.Size(1, 0, bytes[1])));
         if (links.hasNeighbors() || links.graph().participants() == 0) return;
         exchange.uploaded(true, IntStream.range(0, exchange.clients.length));
-        if (MessageEncoder.needsAcknowledgement(rules, parts, encoded.references)) exchange.acknowledgeLast();
+        if (MessageEncoder.needsAcknowledgement(rules, parts, encoded.references)) exchange.acknowledgeLast(false);
     }
 
     /** The size of each message, with what its receiver has missed. Only a compression with a memory has a copy for all. */

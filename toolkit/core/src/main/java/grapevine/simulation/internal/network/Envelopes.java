@@ -174,7 +174,7 @@ public class Envelopes implements Pipeline.Payload<List<Envelope>, List<Envelope
         if (sent.stream()
                 .anyMatch(one -> MessageEncoder.needsAcknowledgement(
                         rules, one.rows(), Objects.requireNonNull(ofUploads.get(one.sender())))))
-            exchange.acknowledgeLast();
+            exchange.acknowledgeLast(false);
     }
 
     @Override

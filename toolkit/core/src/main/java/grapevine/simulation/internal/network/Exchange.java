@@ -238,6 +238,7 @@ public final class Exchange implements Network {
 
     @Override
     public void beginPhase() {
+        traffic.beginPhase();
         now = now.at(phases++);
     }
 
@@ -266,8 +267,8 @@ public final class Exchange implements Network {
     }
 
     /** The senders of the last uploads learn whether these have arrived, which costs nothing if none can be dropped. */
-    public void acknowledgeLast() {
-        if (plan.channel().drop() > 0 && hasUploaded()) traffic.acknowledge(lastUpload);
+    public void acknowledgeLast(boolean asked) {
+        if (plan.channel().drop() > 0 && hasUploaded()) traffic.acknowledge(lastUpload, asked);
     }
 
     @Override
@@ -344,7 +345,7 @@ public final class Exchange implements Network {
         memory.pattern.sent(unnamed, now.round());
         int dropouts = outcome.dropouts().length;
         if (dropouts > 0) traffic.countDropouts(dropouts, outcome.present().length);
-        traffic.countAcknowledgements();
+        traffic.countAcknowledgements(true);
         references.stepEnded();
     }
 

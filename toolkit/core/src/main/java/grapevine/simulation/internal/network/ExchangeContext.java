@@ -14,6 +14,9 @@ public interface ExchangeContext {
 
     LocalColumns localColumns();
 
+    /** Whether all clients began the round with the same model, apart from local layers and the rounding of a mean. */
+    boolean holdsOneModel();
+
     /** The network of a round, which may lie before a fork. */
     RoundNetwork network(int round);
 }

@@ -5,9 +5,7 @@ import java.util.List;
 
 /** Refuses messages that a network with a memory cannot recognise: unnamed ones that differ from those before. */
 final class MessagePattern {
-
     private final RunPlan plan;
-
     private List<String> last = List.of(); // of the last exchange that had any
 
     MessagePattern(RunPlan plan) {

@@ -362,16 +362,21 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
         activity = Optional.empty();
     }
 
-    /** Whether the clients have held the same model, up to the rounding of a mean, at the start of this round or an earlier one. */
+    /** Whether the clients have held the same model at the start of this round or an earlier one. */
     final boolean serverHasModel() {
+        serverHasModel = serverHasModel || holdsOneModel();
+        return serverHasModel;
+    }
+
+    @Override
+    public final boolean holdsOneModel() {
         NDArray X = state.models();
-        serverHasModel = serverHasModel || Windows.equalRows(X);
-        if (serverHasModel || SparseRows.of(X).isPresent()) return serverHasModel;
+        if (Windows.equalRows(X)) return true;
+        if (SparseRows.of(X).isPresent()) return false;
         try (NDManager scope = newManager()) {
             NDArray rows = shared(X, scope);
-            serverHasModel = DivergenceSearch.nearlyEqual(rows, Rows.window(rows, 0, scope));
+            return DivergenceSearch.nearlyEqual(rows, Rows.window(rows, 0, scope));
         }
-        return serverHasModel;
     }
 
     @Override

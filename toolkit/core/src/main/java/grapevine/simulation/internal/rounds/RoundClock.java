@@ -133,6 +133,15 @@ public final class RoundClock {
         return unfinished.stream().map(ClientJob::round).collect(Collectors.toSet());
     }
 
+    /** The clients that were drawn for this round, and whose uploads will not come in time; none under a buffer. */
+    List<Integer> late() {
+        return events.stream()
+                .flatMap(played -> played.missed.stream())
+                .filter(job -> plan.timing().buffer() == 0 && job.round() == round)
+                .map(ClientJob::client)
+                .toList();
+    }
+
     /** The age in rounds of the model from which each of some clients starts. */
     int[] staleness(int[] clients) {
         Map<Integer, Integer> sent = events.map(ServerEvents::stepping).orElseGet(TreeMap::new);

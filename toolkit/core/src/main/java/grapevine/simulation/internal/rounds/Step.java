@@ -95,7 +95,10 @@ public final class Step extends LocalStep implements Round, UploadEffects, Serve
                         messages,
                         network,
                         execution.transport().simulated(),
-                        new Phases.Jobs(execution.clock.staleness(clients), execution.clock.unfinishedRounds()))
+                        new Phases.Jobs(
+                                execution.clock.staleness(clients),
+                                execution.clock.unfinishedRounds(),
+                                execution.clock.late()))
                 .run(Fusion.read(models), execution.state().models());
     }
 

@@ -558,7 +558,7 @@ public final class StepMessages implements Messages {
             Records.require(
                     calls.uploaded,
                     "arrived() needs an upload earlier in this step, got none; call it after mix or toServer");
-            exchange.acknowledgeLast();
+            exchange.acknowledgeLast(true);
         }
         return counted();
     }

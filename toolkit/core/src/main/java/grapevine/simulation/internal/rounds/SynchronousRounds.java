@@ -282,13 +282,13 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
 
         /**
          * The state in which absent clients have their earlier rows. With a server, all have its shared layers, which stay as they
-         * were if no upload has arrived.
+         * were if no upload has arrived. A server without a model then sends none.
          */
         private S withAbsent(S now) {
             if (peerClient().isPresent())
                 return States.where(Rows.mask(clients.length, local.outcome()::computes), now, name -> true, state());
             boolean[] there = Rows.mask(clients.length, local.outcome()::present);
-            boolean ofServer = cohorts.oneModel();
+            boolean ofServer = cohorts.oneModel() && (answered || holdsOneModel());
             if ((Rows.all(there) && (answered || !ofServer)) || local.memory().sharesAll()) return now;
             S kept = States.where(there, now, name -> !(ofServer && name.equals("models")), state());
             if (ofServer && !answered)
