@@ -22,7 +22,7 @@ public interface SentMessage {
     /**
      * Says from what its first arrays differ, so that compressed uploads, attacks on updates and a server's defence act on
      * that difference. The result of {@link Learner#weights} is relative to the weights that were last received or began the round.
-     * If a server does not have these, it is relative to the client's last upload.
+     * If a server does not have these, also where they are given here, it is relative to the client's last upload.
      *
      * @param references arrays that the receiver knows already, in the order of the parts
      */

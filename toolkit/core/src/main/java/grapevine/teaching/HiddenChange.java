@@ -98,7 +98,11 @@ record HiddenChange(Scenario scenario, Algorithm<?> algorithm) {
         for (int t = from; t < Math.min(plain.size(), other.size()); t++) {
             Moment one = plain.get(t), two = other.get(t);
             // A server's model is that of all its clients, and other durations give other events.
-            if ((served && informs(one, two, changed, SERVER, from)) || one.time != two.time) break;
+            // An upload also carries the statistics of batch normalisation.
+            boolean heard = scenario.batchNorm()
+                    ? !one.between(changed, SERVER).isEmpty()
+                    : informs(one, two, changed, SERVER, from);
+            if ((served && heard) || one.time != two.time) break;
             for (int hop = 0; !served && hop < Math.max(one.exchanges, two.exchanges); hop++) {
                 int[] before = informed.clone();
                 for (int i = 0; i < N; i++)

@@ -31,7 +31,7 @@ class DeclaredMessagesTest {
     private static Plan plan(Algorithm<?> algorithm, MixingMatrix W, Channel channel, Timing timing) {
         int n = W.senders().length;
         Bowls bowls = new Bowls(
-                W == SERVER ? SmallTasks.common(n, 10) : SmallTasks.random(n, 10), SmallTasks.random(n, 11), 1);
+                W.equals(SERVER) ? SmallTasks.common(n, 10) : SmallTasks.random(n, 10), SmallTasks.random(n, 11), 1);
         Plan plan = SmallTasks.plan(algorithm, W, bowls);
         return SmallTasks.with(plan, plan.training(), plan.observation(), channel, timing);
     }

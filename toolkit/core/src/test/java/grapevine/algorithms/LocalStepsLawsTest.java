@@ -51,7 +51,7 @@ class LocalStepsLawsTest {
     }
 
     private static Plan withoutGradients(Algorithm<?> algorithm, MixingMatrix W, int H) {
-        Task still = new SmallTasks.Field(W == SERVER ? SmallTasks.common(N, 1) : START, SmallTasks::zerosLike);
+        Task still = new SmallTasks.Field(W.equals(SERVER) ? SmallTasks.common(N, 1) : START, SmallTasks::zerosLike);
         return SmallTasks.plan(algorithm, W, still, H, new ConstantRate());
     }
 

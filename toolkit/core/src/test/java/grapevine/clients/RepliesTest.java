@@ -39,8 +39,8 @@ class RepliesTest {
                 .run(1)
                 .history()
                 .last();
-        assertEquals(stages * 4 * 9, last.bytes());
-        assertEquals(stages * 4 * 2, last.messages());
+        assertEquals(stages * 4L * 9, last.bytes());
+        assertEquals(stages * 4L * 2, last.messages());
         assertEquals(stages * 2, last.time(), 1e-12);
     }
 

@@ -18,6 +18,7 @@ import grapevine.algorithms.LocalOnly;
 import grapevine.algorithms.OuterSgd;
 import grapevine.channel.ConstantTime;
 import grapevine.channel.Quantized;
+import grapevine.channel.TopK;
 import grapevine.consensus.CentredClipping;
 import grapevine.core.Algorithm;
 import grapevine.core.Server;
@@ -125,6 +126,23 @@ class ServerModelTest {
                                 .run(2);
         ClientFixtures.assertRows(shipped.models(), written.models(), 1e-4);
         assertEquals(shipped.history().last().bytes(), written.history().last().bytes());
+    }
+
+    /** The first upload has all five numbers, since the server cannot know from what they differ. */
+    @Test
+    void aClientsOwnStartIsNoReferenceForTheServer() {
+        Phased declared = new Phased(all -> {
+            all.server(Server::shareModel);
+            all.clients(me -> me.sendToServer("model", me.model().weights())
+                    .relativeTo(me.model().weights()));
+            all.server(server -> server.model().set(server.inbox("model").weightedMean()));
+        });
+        Run run = Experiment.federated(2, 2)
+                .task(Agreement.from(new double[][] {{1, 2, 3, 4, 5}, {3, 4, 5, 6, 7}}))
+                .channel(c -> c.compress(new TopK(0.2)))
+                .algorithm(declared)
+                .run(1);
+        assertEquals(2 * 2 * 5 * 8, run.history().last().bytes());
     }
 
     @Test

@@ -10,7 +10,7 @@ import java.util.Map;
  * The first rounds of a case.
  *
  * @param warnings those about its settings
- * @param outcome null if it was refused before it had done a round, with a message that says what it needs
+ * @param outcome null if it was refused before it had sent a message, with a message that says what it needs
  */
 record Trial(List<String> warnings, Outcome outcome) {
 
@@ -40,7 +40,9 @@ record Trial(List<String> warnings, Outcome outcome) {
                             .toList(),
                     Outcome.of(run[0]));
         } catch (IllegalArgumentException e) {
-            boolean early = run[0] == null || run[0].rounds() == 0;
+            boolean early = run[0] == null
+                    || run[0].rounds() == 0
+                    || run[0].history().last().messages() == 0;
             if (early && String.valueOf(e.getMessage()).matches("(?s).* needs? .*, got .*"))
                 return new Trial(List.of(), null);
             throw e;

@@ -75,14 +75,17 @@ final class PlainPhases {
         lastAnswer = -1;
         int sending = 0;
         double[] shared = null, received = null;
+        boolean setSince = false;
         calls.clear();
         present.forEach(i -> events.put(i, new ArrayList<>()));
         for (int p = 0; p < script.phases().size(); p++) {
             if (script.uploadsIn(p - 1) && !arriving.isEmpty()) x = mean(fromClients.get(p - 1), arriving);
+            setSince |= script.uploadsIn(p - 1);
             Answer answer = script.phases().get(p).answer();
             if (answer != Answer.NONE) answer(answer, p);
             if (answer == Answer.SHARED_MODEL) {
                 shared = x;
+                setSince = false;
                 known = true;
                 received = fromServer.get(p)[present.get(0)];
                 for (int i : present) {
@@ -98,7 +101,7 @@ final class PlainPhases {
                         .toList();
             if (clients(p, reference)) sending++;
         }
-        if (shared != null && !Arrays.equals(shared, x)) {
+        if (shared != null && ((setSince && !arriving.isEmpty()) || !Arrays.equals(shared, x))) {
             prepared = model();
             received = prepared.numbers();
         }

@@ -46,6 +46,8 @@ final class OutgoingMessage implements SentMessage {
     private final PhaseArrays phase;
     private final BitSet gradients = new BitSet(); // the parts that are one
     private final Map<Integer, NDArray> references = new HashMap<>(); // by part
+    private final Map<Integer, PhaseArrays.WeightsOf> earlierWeights =
+            new HashMap<>(); // the references that are a model's
     private List<Layout> layouts = List.of(); // as declared, of the first parts
     private List<MessageKind> kinds = List.of();
 
@@ -118,11 +120,15 @@ final class OutgoingMessage implements SentMessage {
                 given != null && given.length >= 1 && given.length <= parts.size(),
                 call + " needs from 1 to " + parts.size() + " arrays, got " + (given == null ? "null" : given.length));
         references.clear();
+        earlierWeights.clear();
         for (NDArray reference : given) {
             NDArray part = parts.get(references.size());
             require(
                     PhaseArrays.given(call, reference).size() == part.size(),
                     call + " needs the shape " + part.getShape() + ", got " + reference.getShape());
+            phase.origin(reference, PhaseArrays.WeightsOf.class)
+                    .filter(PhaseArrays.WeightsOf::model)
+                    .ifPresent(of -> earlierWeights.put(references.size(), of));
             references.put(
                     references.size(),
                     LazyCopy.constant(reference, new Shape(1, part.size()), sender.round.manager())
@@ -280,6 +286,15 @@ final class OutgoingMessage implements SentMessage {
                         .filter(of -> of.received() || (of.model() && heldByAll.test(of.part())))
                         .isPresent();
         return known ? reference(part) : Optional.empty();
+    }
+
+    /** Takes back the references that are the client's own weights, if the server does not have these. */
+    void keepReferencesOfServer(Predicate<ModelPart> heldByAll) {
+        earlierWeights.forEach((part, of) -> {
+            if (of.received() || heldByAll.test(of.part())) return;
+            references.remove(part);
+            weights.set(part, Optional.of(of));
+        });
     }
 
     /** The columns of a row, shape (1, d), that a part holds of its sender's model, without local layers. */

@@ -59,6 +59,7 @@ final class PipelineCall {
         plan = run.plan;
         all = sent.values().stream().flatMap(own -> own.values().stream()).toList();
         for (OutgoingMessage one : all) {
+            if (plan.served()) one.keepReferencesOfServer(router::heldByAll);
             if (!one.kinds().equals(kinds()) || (one.receiver == OutgoingMessage.TO_SERVER) != toServer())
                 throw new IllegalArgumentException("round " + (step.t + 1) + ": the messages \"" + Quoted.of(one.name)
                         + "\" need the same kinds and direction, got different ones from " + all.get(0).sender + " and "

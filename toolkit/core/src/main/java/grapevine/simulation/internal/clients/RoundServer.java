@@ -48,7 +48,8 @@ final class RoundServer extends RoundParty implements Server {
     private boolean answersAgain; // with the model that it had
     private boolean sharedLate; // after the clients' first phase
 
-    private record Compressed(SharedWeights exact, SharedWeights arrived) {}
+    /** Shared weights before and after compression, and the server's own when it sent them. */
+    private record Compressed(SharedWeights exact, SharedWeights arrived, NDArray own) {}
 
     RoundServer(RoundScope round, List<RoundClient> participants, DoubleSupplier share) {
         super(round, ClientMemory.NOBODY, round.plan().streams().of("server choice", round.t(), 0));
@@ -153,7 +154,9 @@ final class RoundServer extends RoundParty implements Server {
         participants.forEach(client -> client.download(arrived.apply(client.id)));
         for (int k = 0; plan.compressesAnswers() && k < downloads.size(); k++)
             compressed.add(new Compressed(
-                    downloads.get(k), arrived.apply(participants.get(0).id).get(k)));
+                    downloads.get(k),
+                    arrived.apply(participants.get(0).id).get(k),
+                    modelState().weights()));
 
         frozenUpdates.receive(participants);
         answered = true;
@@ -185,14 +188,19 @@ final class RoundServer extends RoundParty implements Server {
                 part -> round.memory().share(part, asClientsHaveIt(modelState().weights())));
     }
 
-    /** Under compression, clients have their copy of each part: the one that was sent, or that the next message gives them. */
+    /**
+     * Under compression, clients have their copy of each part: the one that was sent, or that the next message gives them. A
+     * mean of uploads is a new model even if it has the old numbers, as in the matrix form.
+     */
     private NDArray asClientsHaveIt(NDArray exact) {
         NDArray model = exact;
         Map<ModelPart, Compressed> last = new LinkedHashMap<>();
         compressed.forEach(one -> last.put(one.exact.part(), one));
         for (Compressed one : last.values()) {
             ModelPart part = one.exact.part();
-            boolean changed = !part.pack(exact).contentEquals(part.pack(one.exact.model()));
+            boolean changed =
+                    (exact != one.own && round.router("the server").network.reachesServer())
+                            || !part.pack(exact).contentEquals(part.pack(one.exact.model()));
             NDArray copy = changed || (starved.isPresent() && !sharedLate)
                     ? new ServerAnswers(round.router("the server")).prepared(part, exact, changed)
                     : one.arrived.model();

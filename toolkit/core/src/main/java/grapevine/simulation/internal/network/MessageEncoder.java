@@ -114,7 +114,9 @@ final class MessageEncoder {
     static boolean needsAcknowledgement(MessageRules rules, NDList parts, List<PartReference> references) {
         return IntStream.range(0, parts.size())
                 .anyMatch(part -> rules.compresses(part, parts.get(part), false)
-                        && (rules.remembers(part) || references.get(part).copied()));
+                        && (rules.remembers(part)
+                                || references.get(part).copied()
+                                || references.get(part).unknown()));
     }
 
     private NDArray withFeedback(

@@ -36,9 +36,10 @@ final class ServerReferences extends ModelReferences {
         common = measured && Windows.equalRows(start());
     }
 
+    /** Clients that merge the uploads themselves may agree by chance, which the server cannot know. */
     @Override
     boolean beganWithLastResult(NDArray A, NDArray X, boolean mixed) {
-        return common;
+        return common && (mixed || exchange.plan.endsWithExchange());
     }
 
     @Override
