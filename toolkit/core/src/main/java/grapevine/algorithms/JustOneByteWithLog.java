@@ -9,7 +9,7 @@ import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import grapevine.algorithms.internal.SlopeLog;
 import grapevine.core.Algorithm;
-import grapevine.core.MessageReference;
+import grapevine.core.MessageKind;
 import grapevine.core.Messages;
 import grapevine.core.Messages.Message;
 import grapevine.core.Promise;
@@ -177,8 +177,7 @@ public record JustOneByteWithLog(double learningRate, double distance, int direc
             for (Message request : requests.get(i))
                 next[i][request.sender()] = (int) Math.max(0, Math.min(t, request.number(0)));
         }
-        List<List<Message>> answers = messages.named("missed rounds")
-                .relativeTo(MessageReference.ZERO)
+        List<List<Message>> answers = messages.named("missed rounds", MessageKind.MODEL)
                 .send(
                         i -> served(i, next[i], messages),
                         (i, j) -> new NDList(logs.get(i)

@@ -1,6 +1,7 @@
 package grapevine.combinations;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import grapevine.algorithms.DFedSam;
 import grapevine.algorithms.Extra;
@@ -11,6 +12,7 @@ import grapevine.algorithms.JustOneByteWithLog;
 import grapevine.algorithms.PushSum;
 import grapevine.algorithms.RelaySum;
 import grapevine.algorithms.Scaffold;
+import grapevine.attacks.GaussianNoise;
 import grapevine.attacks.InnerProductManipulation;
 import grapevine.channel.Choco;
 import grapevine.channel.Clocks;
@@ -124,6 +126,14 @@ class RareCombinationsTest {
                     16);
             assertEquals("same", ClientForms.check(c));
         }
+    }
+
+    @Test
+    void aModelThatIsSentToCatchUpCanBeAttacked() {
+        List<Option> options = List.of(new Option("churn", 0.2), new Option("attack", new GaussianNoise()));
+        Case c = new Case(
+                Topology.ring(Problem.CLIENTS), Problem.BOWLS, new JustOneByteWithLog(0.1, 0.01, 2, 0, 3), options, 2);
+        assertFalse(Trial.of(c).refused());
     }
 
     @Test
