@@ -2,7 +2,6 @@ package grapevine.core.internal;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.index.NDIndex;
-import grapevine.core.Round;
 
 /** A round that knows whether its server has a model. If clients hold different ones, it has none until they upload theirs. */
 public interface ServerModel {
@@ -16,7 +15,7 @@ public interface ServerModel {
     }
 
     /** The server's model, shape (1, d), for an algorithm that cannot do without it. The clients' models are X. */
-    static NDArray of(NDArray X, Round round, Object algorithm) {
+    static NDArray of(NDArray X, Object round, Object algorithm) {
         if (!exists(round)) throw refusal(algorithm.getClass().getSimpleName());
         return X.get(new NDIndex().addSliceDim(0, 1));
     }
