@@ -41,7 +41,7 @@ import org.apache.commons.io.IOUtils;
  * {@link #load} shows what was read. A file that has changed is read again.
  *
  * @param file the file, or a folder with files for each client
- * @param label the name of the column of labels
+ * @param label the name of the column of labels; null if there is none
  * @param seed of the split into training and test rows
  * @param words columns of words, even if they look like numbers or missing values
  * @param leaveOut columns that are not used
@@ -114,9 +114,7 @@ public record Csv(
 
     public Csv {
         rules = ReaderRules.orUsual(rules);
-        if (file == null || label == null)
-            throw new IllegalArgumentException(
-                    "Csv(file, label) needs a file and the name of a column, got " + file + " and " + label);
+        TableSources.given("Csv(file)", file);
         words = TableSources.names("words", words);
         leaveOut = TableSources.names("leaveOut", leaveOut);
         keep = TableSources.names("keep", keep);
@@ -188,6 +186,16 @@ public record Csv(
     /** As {@link #Csv(Path, String)}, by the file's name: {@code new Csv("my.csv", "label")}. */
     public Csv(String file, String label) {
         this(FileNames.path("Csv(file, label)", file), label);
+    }
+
+    /** A table without labels, for {@link #texts}, or for a trained model to predict. */
+    public Csv(Path file) {
+        this(file, null, 0);
+    }
+
+    /** As {@link #Csv(Path)}, by the file's name: {@code new Csv("results.csv")}. */
+    public Csv(String file) {
+        this(FileNames.path("Csv(file)", file));
     }
 
     /** Reads these columns as words exactly as written, even if they look like numbers or missing values: grades, or NA for Namibia. */
@@ -493,6 +501,9 @@ public record Csv(
      */
     @Override
     public Dataset load() {
+        Records.require(
+                label != null,
+                "training on " + file.getFileName() + " needs a column of labels, got none; use new Csv(file, label)");
         return Memory.recall(List.of(this, states()), () -> Notes.print(read()));
     }
 
@@ -541,7 +552,8 @@ public record Csv(
                 rules.undeclared(),
                 rules.totalsByName(),
                 select,
-                scaleBySite);
+                scaleBySite,
+                rules.lenient());
     }
 
     Dialect dialect() {

@@ -328,7 +328,8 @@ public record TableSource(
                 false,
                 false,
                 select,
-                scaleBySite);
+                scaleBySite,
+                rules.lenient());
         return Memory.recall(
                 table,
                 Arrays.asList(options, test, rules),

@@ -278,6 +278,7 @@ class UntidyTablesTest {
                 false,
                 false,
                 List.of(),
+                false,
                 false);
         TableReader reader = new TableReader(options, Dialect.AUTO, ReaderRules.USUAL, 1 << 20);
         return assertThrows(

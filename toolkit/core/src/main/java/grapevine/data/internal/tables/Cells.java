@@ -55,6 +55,7 @@ public final class Cells {
 
     /** The position of a name: as it is written, or else in its only other spelling; -1 if there is none. */
     public static int find(List<String> names, String name) {
+        if (name == null) return -1;
         int exact = names.indexOf(name);
         if (exact >= 0) return exact;
         String key = nameKey(name);

@@ -39,6 +39,7 @@ public record RowChoices(
     public void check(String label, boolean hasTestRows) {
         Records.require(
                 !hasTestRows || !holdsOut(), "a table needs test(...) or " + call() + ", got both; leave one out");
+        if (label == null) return;
         Records.require(
                 !label.equals(split), "splitBy(column) needs another column than the label, got " + Cells.shown(label));
         Records.require(

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * The columns that a reader is asked for.
  *
- * @param label the column of labels
+ * @param label the column of labels, or null
  * @param needed the columns that a table must have; the first one identifies its header
  * @param optional further columns to store if they are there
  * @param leaveOut the columns not to store; null: all that are not needed, as for new rows
@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * @param labels if no row may decide whether another is read, the cells that may be an example's label; otherwise null
  * @param categories those that other files have, so that a row called "average" is no mean by its name alone
  * @param only the columns to store unless they are left out; empty: all
+ * @param lenient whether what is doubtful is read as it is written, as a stored run may need
  */
 public record Selection(
         String label,
@@ -38,7 +39,8 @@ public record Selection(
         Advice advice,
         Predicate<String> labels,
         Set<Category> categories,
-        List<String> only) {
+        List<String> only,
+        boolean lenient) {
 
     /** Which summary rows are skipped. */
     public enum Totals {
@@ -62,7 +64,26 @@ public record Selection(
                 Advice.NONE,
                 null,
                 Set.of(),
-                List.of());
+                List.of(),
+                false);
+    }
+
+    /** All columns of a table without labels. */
+    public static Selection whole(Advice advice) {
+        return new Selection(
+                null,
+                List.of(),
+                List.of(),
+                List.of(),
+                Totals.ALL,
+                false,
+                false,
+                List.of(),
+                advice,
+                null,
+                Set.of(),
+                List.of(),
+                false);
     }
 
     /** Some columns of the table that has these options. */
@@ -79,12 +100,13 @@ public record Selection(
                 advice,
                 null,
                 Set.of(),
-                List.of());
+                List.of(),
+                options.lenient());
     }
 
     /** The columns for training. One of several files need not have those that are left out. */
     public static Selection of(TableOptions options, boolean several) {
-        List<String> needed = new ArrayList<>(List.of(options.label()));
+        List<String> needed = new ArrayList<>(options.labels());
         needed.addAll(options.words());
         needed.addAll(options.keep());
         needed.addAll(options.select());
@@ -108,65 +130,29 @@ public record Selection(
                 options.select().isEmpty()
                         ? List.of()
                         : Stream.of(
-                                        List.of(options.label()),
+                                        options.labels(),
                                         options.select(),
                                         options.keep(),
                                         Stream.ofNullable(options.clients()).toList(),
                                         options.rows().columns())
                                 .flatMap(List::stream)
-                                .toList());
+                                .toList(),
+                options.lenient());
     }
 
     /** The same for a file whose folders give these columns. */
     public Selection besides(List<String> columns) {
-        return new Selection(
-                label,
-                needed,
-                optional,
-                leaveOut,
-                totals,
-                totalsByName,
-                earlier,
-                columns,
-                advice,
-                labels,
-                categories,
-                only);
+        return Records.with(this, "elsewhere", columns);
     }
 
     /** The same if each row is read or skipped by its own cells, as differential privacy needs it. */
     public Selection rowByRow(Predicate<String> mayBeLabel) {
-        return new Selection(
-                label,
-                needed,
-                optional,
-                leaveOut,
-                Totals.LAST,
-                totalsByName,
-                earlier,
-                elsewhere,
-                advice,
-                mayBeLabel,
-                Set.of(),
-                only);
+        return Records.with(Records.with(knowing(Stream.empty()), "totals", Totals.LAST), "labels", mayBeLabel);
     }
 
     /** The same with these {@link #categories}, unless no other file may decide about a row. */
     public Selection knowing(Stream<Category> known) {
-        if (earlier || labels != null) return this;
-        return new Selection(
-                label,
-                needed,
-                optional,
-                leaveOut,
-                totals,
-                totalsByName,
-                false,
-                elsewhere,
-                advice,
-                null,
-                known.collect(Collectors.toSet()),
-                only);
+        return earlier || labels != null ? this : Records.with(this, "categories", known.collect(Collectors.toSet()));
     }
 
     /** Whether the cells of a column with this name are wanted. */
@@ -184,7 +170,7 @@ public record Selection(
     public void apply(TextTable table, String place, String remedy) {
         List<String> names = table.names();
         String got = ", got [" + Cells.listed(names) + "]";
-        if (leaveOut != null)
+        if (leaveOut != null && label != null)
             Records.require(
                     isIn(table, label) && names.size() + elsewhere.size() > 1,
                     place + " needs the label column " + Quoted.of(label) + " and at least one other" + got + remedy);
@@ -206,7 +192,7 @@ public record Selection(
             else if (!stored.add(names.get(c)))
                 throw new IllegalArgumentException(place + " needs columns of different names" + got);
         Records.require(
-                leaveOut == null || stored.size() + elsewhere.size() > 1,
+                leaveOut == null || label == null || stored.size() + elsewhere.size() > 1,
                 place + " needs a column that is not left out" + got);
     }
 }

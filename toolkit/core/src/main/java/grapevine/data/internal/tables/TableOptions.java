@@ -10,6 +10,7 @@ import java.util.stream.Stream;
  *
  * @param numeric whether the label is a number to predict; null: inferred
  * @param clients the column that names the client of each row, or null
+ * @param lenient see {@link Selection#lenient}
  * @param earlier whether guesses overrule what the files declare, as a stored run may need
  */
 public record TableOptions(
@@ -28,7 +29,13 @@ public record TableOptions(
         boolean earlier,
         boolean totalsByName,
         List<String> select,
-        boolean scaleBySite) {
+        boolean scaleBySite,
+        boolean lenient) {
+
+    /** The column of labels, if there is one. */
+    public List<String> labels() {
+        return Stream.ofNullable(label).toList();
+    }
 
     /** The columns that say where, when and of whom a row is, and those that are corrected. */
     public List<String> otherColumns() {
@@ -46,10 +53,11 @@ public record TableOptions(
     public static void check(
             String label, List<String> leaveOut, List<String> keep, List<String> select, String clients) {
         Records.require(
-                !leaveOut.contains(label),
+                label == null || !leaveOut.contains(label),
                 "leaveOut(columns) needs other columns than the label, got " + Quoted.of(label));
         Records.require(
-                !label.equals(clients), "clients(column) needs another column than the label, got " + Quoted.of(label));
+                label == null || !label.equals(clients),
+                "clients(column) needs another column than the label, got " + Quoted.of(label));
         for (String name : select)
             Records.require(
                     !leaveOut.contains(name),

@@ -201,6 +201,7 @@ public final class TextTable {
 
     /** The position of a column, or -1. The empty name means the first column without a name. */
     public int find(String column) {
+        if (column == null) return -1;
         if (positions.containsKey(column)) return positions.get(column);
         return column.isEmpty() ? header.indexOf("") : Cells.find(names, column);
     }

@@ -99,10 +99,12 @@ final class CsvReader {
         String known = selection.needed().stream()
                 .filter(name -> !name.matches("(column \\d+)?"))
                 .findFirst()
-                .orElse(selection.needed().get(0));
-        Optional<CsvLayout> named = dialect.hint()
-                        || dialect.header() == null
-                        || (dialect.header() && dialect.columns().isEmpty())
+                .or(() -> selection.needed().stream().findFirst())
+                .orElse(null);
+        Optional<CsvLayout> named = known != null
+                        && (dialect.hint()
+                                || dialect.header() == null
+                                || (dialect.header() && dialect.columns().isEmpty()))
                 ? sniffer.byHeader(
                         known,
                         selection.leaveOut() == null && selection.needed().size() == 1 ? 1 : 2)

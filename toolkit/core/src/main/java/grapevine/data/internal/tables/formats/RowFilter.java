@@ -63,6 +63,7 @@ final class RowFilter {
 
     /** Takes the next row. If the user has said where the table begins, all rows are data. */
     void accept(long line, String[] row) {
+        if (RowParser.used(row) == 0) return;
         if (input.dialect().skipLines() == null) judge(line, row);
         else add(line, row);
     }

@@ -1,5 +1,6 @@
 package grapevine.data.internal.tables.formats;
 
+import grapevine.core.Records;
 import grapevine.data.internal.tables.Advice;
 import grapevine.data.internal.tables.Dialect;
 import grapevine.data.internal.tables.MemoryBudget;
@@ -13,7 +14,7 @@ import java.util.function.Consumer;
  * A file to read, with all that the reader of any format is given.
  *
  * @param name what errors call the file, such as {@code west/train.csv}
- * @param notes takes the guesses and warnings
+ * @param notes takes what was done
  */
 public record TableInput(
         Path file, String name, Dialect dialect, Selection selection, MemoryBudget budget, Consumer<String> notes) {
@@ -29,6 +30,11 @@ public record TableInput(
 
     void note(String line) {
         notes.accept(line);
+    }
+
+    /** Refuses the file, which can be read in two ways. The message names the place, the cause and a call for each way. */
+    void doubt(String message) {
+        Records.require(selection.lenient(), message);
     }
 
     /** Notes a guess that this option overrules. */

@@ -19,6 +19,8 @@ import java.util.stream.LongStream;
  * @param undeclared whether guesses overrule what a table's files declare, and each shard is a client
  * @param totalsByName whether the name alone makes a table's last row a total
  * @param anyOutputs whether a model is accepted whose outputs do not suit the labels
+ * @param lenient whether doubtful cells and files are read as they are written, and no column chooses the test rows
+ *     unless an option names it
  */
 public record ReaderRules(
         SourceInputs saved,
@@ -26,9 +28,10 @@ public record ReaderRules(
         FileReader reader,
         boolean undeclared,
         boolean totalsByName,
-        boolean anyOutputs) {
+        boolean anyOutputs,
+        boolean lenient) {
     /** Those of a new experiment. */
-    public static final ReaderRules USUAL = new ReaderRules(null, null, null, false, false, false);
+    public static final ReaderRules USUAL = new ReaderRules(null, null, null, false, false, false, false);
 
     /** Reads a table's file instead of {@link TableReader}. */
     public interface FileReader {
