@@ -66,7 +66,8 @@ class HouseTest {
 
     @Test
     void graphKnowsOnlyLinearAlgebra() {
-        room("graph", "org.ejml..", "org.netlib..", "org.xml.sax..").check(HOUSE);
+        room("graph", "org.ejml..", "org.netlib..", "org.xml.sax..", "org.unbescape..")
+                .check(HOUSE);
     }
 
     @Test
@@ -75,6 +76,7 @@ class HouseTest {
                         "data",
                         "grapevine.core..",
                         "com.fasterxml.jackson.core..",
+                        "org.dhatim.fastexcel..",
                         "com.google.gson..",
                         "it.unimi.dsi.fastutil..",
                         "tech.tablesaw..",

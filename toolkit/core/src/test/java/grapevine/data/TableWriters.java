@@ -98,10 +98,18 @@ final class TableWriters {
             links.append("<Relationship Id='" + part + "' Target='" + part + ".xml' Type='types/"
                     + (part.equals("sheet") ? "worksheet" : part) + "'/>");
         });
+        all.put(
+                "[Content_Types].xml",
+                parts.keySet().stream()
+                        .map(part -> "<Override PartName='/xl/" + part
+                                + ".xml' ContentType='application/vnd.openxmlformats-officedocument.spreadsheetml."
+                                + part + "+xml'/>")
+                        .collect(Collectors.joining("", "<Types>", "</Types>")));
         all.put("xl/_rels/workbook.xml.rels", links + "</Relationships>");
         all.put(
                 "xl/workbook.xml",
-                "<workbook xmlns:r='r'><sheets><sheet name='one' r:id='sheet'/></sheets></workbook>");
+                "<workbook xmlns:r='http://schemas.openxmlformats.org/officeDocument/2006/relationships'>"
+                        + "<sheets><sheet name='one' r:id='sheet'/></sheets></workbook>");
         return zip(file, all);
     }
 

@@ -1,21 +1,18 @@
 package grapevine.data.internal.io;
 
 import grapevine.base.internal.files.LfsPointer;
+import grapevine.base.internal.files.TextDecoder;
 import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.ZipException;
-import org.apache.commons.io.ByteOrderMark;
-import org.apache.commons.io.input.BOMInputStream;
 
 /** Reads files, gzip'ed or not; errors name the line of a bad field. */
 public final class Reading {
@@ -55,25 +52,18 @@ public final class Reading {
         return lines;
     }
 
-    /** Reads a text in UTF-8, or in UTF-16 if its byte order mark says so. */
+    /** The text of a file, gzip'ed or not, in the encoding that {@link TextDecoder} finds. Invalid bytes are refused. */
     public static BufferedReader reader(Path file) throws IOException {
-        BOMInputStream in = BOMInputStream.builder()
-                .setInputStream(open(file))
-                .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16BE, ByteOrderMark.UTF_16LE)
-                .get();
-        return new BufferedReader(new InputStreamReader(in, in.hasBOM() ? in.getBOMCharsetName() : "UTF-8"));
+        return TextDecoder.reader(open(file), String.valueOf(file.getFileName()));
     }
 
-    /** A whole text in UTF-8, without its byte order mark. Other bytes are refused, with this name for the file. */
+    /** The whole text of a file, gzip'ed or not, as {@link #reader} gives it. Errors call the file by this name. */
     public static String text(Path file, String name) {
-        String foreign = name + " needs text in UTF-8, got other bytes; save it in that encoding";
-        try {
-            LfsPointer.refuse(file);
-            String text = Files.readString(file);
-            if (text.indexOf(0) >= 0) throw new IllegalArgumentException(foreign);
-            return text.startsWith("\uFEFF") ? text.substring(1) : text;
-        } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException(foreign, e);
+        try (InputStream in = open(file)) {
+            String text = TextDecoder.text(in.readAllBytes(), name);
+            if (text.indexOf(0) >= 0)
+                throw new IllegalArgumentException(name + " needs text, got other bytes; " + TextDecoder.SAVE_AS_UTF_8);
+            return text;
         } catch (IOException e) {
             throw unreadable(file, e);
         }

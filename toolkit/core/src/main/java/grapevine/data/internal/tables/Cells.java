@@ -1,5 +1,6 @@
 package grapevine.data.internal.tables;
 
+import grapevine.base.internal.tables.CellText;
 import grapevine.core.Quoted;
 import java.text.Normalizer;
 import java.util.List;
@@ -20,15 +21,7 @@ public final class Cells {
 
     /** Without surrounding spaces of any kind. */
     public static String strip(String text) {
-        int from = 0, to = text.length();
-        while (from < to && isSpace(text.charAt(from))) from++;
-        while (from < to && isSpace(text.charAt(to - 1))) to--;
-        return text.substring(from, to);
-    }
-
-    private static boolean isSpace(char c) {
-        if (c > ' ' && c < 0x80) return false;
-        return Character.isWhitespace(c) || Character.isSpaceChar(c) || Character.getType(c) == Character.FORMAT;
+        return CellText.strip(text);
     }
 
     /** With each accented letter as one character. */

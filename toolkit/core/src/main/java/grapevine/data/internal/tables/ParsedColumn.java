@@ -1,5 +1,6 @@
 package grapevine.data.internal.tables;
 
+import grapevine.base.internal.tables.Workbook;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -13,7 +14,7 @@ import java.util.stream.IntStream;
 /** An attempt to read all cells of a column as numbers or as dates, with the cells that did not fit. */
 public final class ParsedColumn {
     /** A cell of Excel that is shown as a time and has more days is a date, from the year 1927 on. */
-    public static final int LONGEST_TIME = 10_000;
+    public static final int LONGEST_TIME = Workbook.LONGEST_TIME;
 
     /** So many rows at the end are searched for a sum without a name. */
     public static final int SUMMARY_ROWS = 3;

@@ -1,13 +1,13 @@
 package grapevine.data.internal.tables.formats;
 
+import grapevine.base.internal.tables.CellText;
+import grapevine.base.internal.tables.TypedCell;
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.Declared;
-import grapevine.data.internal.tables.NumberParser;
 import grapevine.data.internal.tables.TextTable;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
-import java.nio.charset.Charset;
 import java.text.ParsePosition;
 import java.text.SimpleDateFormat;
 import java.util.ArrayList;
@@ -32,13 +32,13 @@ final class ArffReader {
     private final BufferedReader lines;
 
     private final List<Attribute> attributes = new ArrayList<>();
-    private long line, sinceLine, firstWeight;
+    private long line, sinceLine;
 
-    private ArffReader(TableInput input, TextFile text, Charset charset) throws IOException {
+    private ArffReader(TableInput input, TextFile text) throws IOException {
         this.input = input;
         name = input.name();
         this.text = text;
-        lines = new BufferedReader(limited(text.reader(charset)));
+        lines = new BufferedReader(limited(text.reader(input)));
     }
 
     /** Whether the first line that is no comment begins the header. A name decides if all lines so far are comments. */
@@ -54,11 +54,9 @@ final class ArffReader {
     }
 
     static TextTable read(TableInput input) throws IOException {
-        return TextFile.decoded(input, charset -> {
-            try (TextFile text = new TextFile(input.file())) {
-                return new ArffReader(input, text, charset).read();
-            }
-        });
+        try (TextFile text = new TextFile(input.file())) {
+            return new ArffReader(input, text).read();
+        }
     }
 
     private Reader limited(Reader reader) {
@@ -88,8 +86,7 @@ final class ArffReader {
             }
             for (ArffLine row = next(); row != null; row = next())
                 rows.add(line, row.take('{') ? sparse(row, zeros.clone(), table) : dense(row, table), text.share());
-            if (firstWeight > 0)
-                input.note("warning: the weights of rows are ignored, the first in line " + firstWeight);
+            text.noteCharset(table, input);
             return rows.finish("");
         }
     }
@@ -188,8 +185,14 @@ final class ArffReader {
     }
 
     private void end(ArffLine row) {
-        boolean weighted = row.take('{') && NumberParser.isNumber(row.value()) && row.take('}');
-        if (weighted && firstWeight == 0) firstWeight = line;
+        if (row.take('{')) {
+            String weight = row.value();
+            if (!CellText.isNumber(weight) || !row.take('}'))
+                throw row.problem("a weight such as {1}", weight, "correct the row");
+            if (CellText.value(weight) != 1)
+                input.doubt(name + " line " + line + " needs a row without a weight, since all rows count alike, got {"
+                        + weight + "}; remove the weights, or repeat each row as often as its weight says");
+        }
         if (!row.atEnd()) throw row.problem("to end after its values", row.rest(), "correct the row");
     }
 

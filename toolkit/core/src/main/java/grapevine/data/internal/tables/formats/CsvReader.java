@@ -1,16 +1,19 @@
 package grapevine.data.internal.tables.formats;
 
 import grapevine.base.internal.UserNotes;
+import grapevine.base.internal.tables.CsvLayout;
+import grapevine.base.internal.tables.CsvSniffer;
+import grapevine.base.internal.tables.RowParser;
 import grapevine.data.internal.io.Reading;
+import grapevine.data.internal.tables.Advice;
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.Dialect;
-import grapevine.data.internal.tables.NumberParser;
 import grapevine.data.internal.tables.Report;
 import grapevine.data.internal.tables.RowDependence;
 import grapevine.data.internal.tables.Selection;
 import grapevine.data.internal.tables.TextTable;
 import java.io.IOException;
-import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +26,6 @@ final class CsvReader {
 
     private static final long LARGE = 20_000_000; // bytes from which progress is shown
     private static final int CHECK_EVERY = 1 << 16; // cells
-    private static final String NO_HEADER = "if the file has no header, call columns(names) or header(false)";
 
     private final TableInput input;
     private final Dialect dialect;
@@ -53,21 +55,23 @@ final class CsvReader {
                 !chosen && first.rows != null && first.rows.sawQuote() && (first.tabs || dialect.quotes() != null);
         TextTable table;
         try {
-            table = first.inAnyEncoding();
+            table = first.readOnce();
         } catch (IllegalArgumentException refused) {
             if (!mayBeText.getAsBoolean()) throw refused;
-            return Report.orThrow(refused, () -> withoutQuotes());
+            return Report.orThrow(refused, this::withoutQuotes);
         }
-        String joined = chosen ? null : first.rows.joined();
-        if (joined != null) {
+        if (!chosen && first.rows.joined() != null) {
             table.dependences.add(RowDependence.QUOTES);
-            String warning = "warning: quotes join " + joined + ", which look like rows";
+            String remedy = input.advice() == Advice.NONE
+                    ? "remove the stray quotes, or write a cell of several lines in one"
+                    : "call quotes(false) if quotes are text in this file, or else quotes(true)";
             try {
                 if (mayBeText.getAsBoolean()) return withoutQuotes();
-                guesses.add(warning + "; call quotes(false) if quotes are text in this file, or else quotes(true)");
             } catch (IllegalArgumentException refused) {
-                guesses.add(warning + "; without quotes, " + refused.getMessage());
+                remedy += "; without quotes, " + refused.getMessage();
             }
+            input.doubt(input.name() + " needs quotes around single cells, got quotes that join " + first.rows.joined()
+                    + ", which look like rows; " + remedy);
         }
         guesses.forEach(input::note);
         return table;
@@ -77,65 +81,56 @@ final class CsvReader {
         List<String> guesses = new ArrayList<>();
         CsvReader second = attempt(false, guesses);
         second.input.guess("read quotes as text, since they do not enclose cells", "quotes(true)");
-        TextTable table = second.inAnyEncoding();
+        TextTable table = second.readOnce();
         table.guessedQuotesAsText = true;
         guesses.forEach(input::note);
         return table;
     }
 
-    private TextTable inAnyEncoding() {
+    private TextTable readOnce() {
         try {
-            return TextFile.decoded(input, this::read);
+            return readTable();
         } catch (IOException e) {
             throw Reading.unreadable(input.file(), e);
         }
     }
 
-    private TextTable read(Charset charset) throws IOException {
+    private TextTable readTable() throws IOException {
+        boolean quotes = !Boolean.FALSE.equals(dialect.quotes());
         CsvSniffer sniffer;
         try (TextFile text = new TextFile(input.file())) {
-            sniffer = new CsvSniffer(text.reader(charset), dialect);
+            sniffer = new CsvSniffer(
+                    text.reader(input),
+                    dialect.hint() ? null : dialect.separator(),
+                    dialect.separator(),
+                    dialect.skipLines(),
+                    quotes);
         }
-        String known = selection.needed().stream()
-                .filter(name -> !name.matches("(column \\d+)?"))
-                .findFirst()
-                .or(() -> selection.needed().stream().findFirst())
-                .orElse(null);
-        Optional<CsvLayout> named = known != null
-                        && (dialect.hint()
-                                || dialect.header() == null
-                                || (dialect.header() && dialect.columns().isEmpty()))
-                ? sniffer.byHeader(
-                        known,
-                        selection.leaveOut() == null && selection.needed().size() == 1 ? 1 : 2)
-                : Optional.empty();
-        List<String> expected = dialect.hint() ? selection.needed() : dialect.columns();
-        if (!dialect.columns().isEmpty()) // a file may have the given names as its header
-        named = named.filter(
-                found -> expected.stream().allMatch(name -> Cells.find(List.of(found.first()), name) >= 0));
-        CsvLayout layout = named.isPresent() ? named.get() : sniffer.byShape();
-        TextTable table = emptyTable(layout, named.isPresent());
+        Optional<CsvLayout> named = byHeader(sniffer);
+        CsvLayout layout = named.isPresent()
+                ? named.get()
+                : sniffer.byShape(selection.needed().isEmpty() && dialect.hasHeader());
+        HeaderRow header = new HeaderRow(input);
+        TextTable table = emptyTable(header, layout, named.isPresent());
         try (TextFile text = new TextFile(input.file())) {
             tabs = layout.separator().equals("\t");
-            rows = new RowParser(
-                    text.reader(charset), layout.separator(), layout.start(), !Boolean.FALSE.equals(dialect.quotes()));
-            String[] header = named.isPresent() || dialect.hasHeader() ? rows.next() : null;
-            fill(table, header, text);
+            rows = new RowParser(text.reader(input), layout.separator(), layout.start(), quotes);
+            fill(table, named.isPresent() || dialect.hasHeader() ? rows.nextFilled() : null, text, layout.separator());
+            text.noteCharset(table, input);
         } catch (CSVException e) {
-            throw new IllegalArgumentException(
-                    input.name() + " needs quotes that open and close around a field, got "
-                            + e.getMessage().replaceFirst(", position: .*", "")
-                            + "; " + input.advice().orRewrite("correct them, or call quotes(false) if they are text"),
-                    e);
+            throw rows.brokenQuotes(
+                    input.name(), e, input.advice().orRewrite("correct them, or call quotes(false) if they are text"));
         }
         table.finish(layout.separator());
-        List<String> titles = sniffer.titles(layout);
-        if (!titles.isEmpty() && (named.isEmpty() || !dialect.hasHeader())) table.dependences.add(RowDependence.TITLES);
+        List<String[]> titles = sniffer.titles(layout);
         if (!titles.isEmpty())
-            input.guess(
-                    "skipped " + Cells.count(titles.size(), "line") + " above the table, from \""
-                            + Cells.shown(titles.get(0)) + "\"",
-                    "skipLines(lines)");
+            header.skipTitles(
+                    table,
+                    titles,
+                    String.join(layout.separator(), titles.get(0)),
+                    layout.start(),
+                    layout.body(),
+                    named.isPresent());
         if (dialect.separator() == null
                 && !layout.separator().equals(",")
                 && table.names().size() > 1)
@@ -143,41 +138,45 @@ final class CsvReader {
         return table;
     }
 
-    private TextTable emptyTable(CsvLayout layout, boolean named) {
-        List<String> names = new ArrayList<>(List.of(layout.first()));
-        String place = input.name() + " line " + (names.isEmpty() ? 1 : layout.start() + 1), remedy = "";
-        if (!named && !dialect.columns().isEmpty()) {
-            if (dialect.header() == null && !dialect.hint() && layout.beginsWithNames())
-                throw new IllegalArgumentException(place + " needs values, got the names [" + Cells.listed(names)
-                        + "]; call header(true) to rename them, or header(false) if they are values");
-            names = new ArrayList<>(dialect.columns());
-            if (dialect.hint() && layout.first().length == names.size() - 1) names.remove(selection.label());
-        } else if (!named && !dialect.hasHeader()) {
-            for (int c = 0; c < names.size(); c++) names.set(c, TextTable.defaultName(c));
-        } else {
-            if (named
-                    && dialect.header() == null
-                    && !dialect.hint()
-                    && layout.beginsWithData(Cells.find(names, selection.label())))
-                throw new IllegalArgumentException(place + " needs names of columns, got the values ["
-                        + Cells.listed(names) + "]; " + input.advice().orRewrite(NO_HEADER + ", else header(true)"));
-            if (layout.rows().size() > 1 && names.stream().anyMatch(NumberParser::isNumber))
-                remedy = "; " + input.advice().orRewrite(NO_HEADER);
-            if (layout.hasRowNames()) names.add(0, "");
-        }
+    /** The layout whose first row names a needed column, unless the options rule it out as the header. */
+    private Optional<CsvLayout> byHeader(CsvSniffer sniffer) throws IOException {
+        List<String> needed = selection.needed();
+        boolean sought = dialect.hint()
+                || dialect.header() == null
+                || (dialect.header() && dialect.columns().isEmpty());
+        List<String> expected = dialect.hint() ? needed : dialect.columns();
+        List<String> known = needed.isEmpty() ? expected : needed;
+        if (known.isEmpty() || !sought) return Optional.empty();
+        String key = Cells.nameKey(known.stream()
+                .filter(name -> !name.matches("(column \\d+)?"))
+                .findFirst()
+                .orElse(known.get(0)));
+        boolean single = needed.size() == 1 && (selection.leaveOut() == null || selection.label() == null);
+        return sniffer.byHeader(cell -> Cells.nameKey(cell).equals(key), single ? 1 : 2)
+                .filter(found -> dialect.columns().isEmpty() // a file may have the given names as its header
+                        || expected.stream().allMatch(name -> Cells.find(List.of(found.first()), name) >= 0));
+    }
+
+    private TextTable emptyTable(HeaderRow header, CsvLayout layout, boolean named) {
+        List<String> first = List.of(layout.first());
+        String place = input.name() + " line " + (first.isEmpty() ? 1 : layout.start() + 1);
+        List<String> names = new ArrayList<>(header.names(first, layout.body(), named, place));
+        if (layout.hasRowNames()
+                && (named || (dialect.hasHeader() && dialect.columns().isEmpty()))) names.add(0, "");
         TextTable table = input.table(names, "line");
-        selection.apply(table, place, remedy);
+        selection.apply(table, place, layout.rows().size() > 1 ? header.remedy(names) : "");
         return table;
     }
 
-    private void fill(TextTable table, String[] header, TextFile text) throws IOException {
+    private void fill(TextTable table, String[] header, TextFile text, String separator) throws IOException {
         RowFilter filter = new RowFilter(table, header, input);
         int every = Math.max(1, CHECK_EVERY / table.names().size()), checked = 0, tenths = 0;
+        boolean plain = separator.length() == 1 && !separator.equals(RowParser.SPACES);
         boolean large = Files.size(input.file()) >= LARGE;
         try {
             for (String[] row = rows.next(); row != null; row = rows.next()) {
                 filter.accept(rows.line(), row);
-                if (filter.passesPlainLines()) rows.addPlainLines(table, every);
+                if (plain && filter.passesPlainLines()) addPlainLines(table, separator.charAt(0), every);
                 if (table.rows() < checked + every) continue;
                 checked = table.rows();
                 TypedRows.requireNoInterrupt();
@@ -189,6 +188,31 @@ final class CsvReader {
             if (tenths > 0) UserNotes.print("\rReading " + input.file().getFileName() + ": " + table.rows() + " rows");
         }
         filter.finish();
-        filter.warnOfGap(rows.firstGap());
+    }
+
+    /**
+     * Adds up to so many lines to the table without making strings of their cells, as long as they are plain: full rows
+     * in ASCII without spaces or quotes that begin like a number. Large tables mostly consist of such lines.
+     */
+    private void addPlainLines(TextTable table, char separator, int most) throws IOException {
+        int[] ends = new int[table.names().size()];
+        for (int i = 0; i < most && rows.peek() != null && RowParser.beginsLikeNumber(rows.peek()); i++) {
+            byte[] line = rows.peek().getBytes(StandardCharsets.UTF_8);
+            if (!findEnds(line, separator, ends)) return;
+            rows.take();
+            table.add(rows.line(), line, ends);
+        }
+    }
+
+    private static boolean findEnds(byte[] line, char separator, int[] ends) {
+        int cell = 0;
+        for (int i = 0; i < line.length; i++) {
+            if (line[i] == separator) {
+                ends[cell++] = i;
+                if (cell == ends.length) return false;
+            } else if (line[i] <= '"') return false; // bytes beyond ASCII are negative
+        }
+        ends[cell] = line.length;
+        return cell == ends.length - 1;
     }
 }

@@ -2,6 +2,7 @@ package grapevine.data.internal.tables.formats;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import grapevine.base.internal.tables.CellText;
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.Selection;
 import java.io.IOException;
@@ -32,15 +33,15 @@ record JsonLayout(Shape shape, String key, List<String> columns) {
     }
 
     /** Reads the first value of a file. */
-    static JsonLayout of(JsonParser json, String name, Selection selection) throws IOException {
+    static JsonLayout of(JsonParser json, TableInput input) throws IOException {
         if (json.currentToken() == JsonToken.START_ARRAY) {
             JsonToken first = json.nextToken();
             return new JsonLayout(first.isScalarValue() ? Shape.LINES : Shape.ARRAY, null, null);
         }
         if (json.currentToken() != JsonToken.START_OBJECT) return new JsonLayout(Shape.LINES, null, null);
-        Outline outline = new Outline(selection);
-        while (json.nextToken() == JsonToken.FIELD_NAME) outline.add(json, name);
-        return json.nextToken() == null ? outline.layout(name) : new JsonLayout(Shape.LINES, null, null);
+        Outline outline = new Outline(input.selection());
+        while (json.nextToken() == JsonToken.FIELD_NAME) outline.add(json, input.name());
+        return json.nextToken() == null ? outline.layout(input) : new JsonLayout(Shape.LINES, null, null);
     }
 
     /** The columns that list their values in a schema beside the rows, as in pandas' orient "table". */
@@ -65,7 +66,14 @@ record JsonLayout(Shape shape, String key, List<String> columns) {
     private static final class Outline {
         private final Set<String> needed = new HashSet<>();
         private final List<String> lists = new ArrayList<>(), fitting = new ArrayList<>(), columns = new ArrayList<>();
-        private boolean hasScalar, hasArray, namesColumn, namesCell, innerNamesCell, numberedCells, arrayData;
+        private boolean hasScalar,
+                hasArray,
+                namesColumn,
+                namesCell,
+                innerNamesCell,
+                numberedCells,
+                namedRows,
+                arrayData;
 
         Outline(Selection selection) {
             for (String column : selection.needed()) needed.add(Cells.nameKey(column));
@@ -79,6 +87,7 @@ record JsonLayout(Shape shape, String key, List<String> columns) {
             namesCell |= isNeeded ? value.isScalarValue() : isParent(key);
             namesColumn |= isNeeded && !value.isScalarValue();
             hasScalar |= value.isScalarValue();
+            namedRows = namedRows || !CellText.isNumber(key);
             hasArray |= value == JsonToken.START_ARRAY;
             if (value == JsonToken.START_ARRAY) addArray(json, key, name);
             else if (value == JsonToken.START_OBJECT && innerNamesCell) json.skipChildren();
@@ -119,16 +128,28 @@ record JsonLayout(Shape shape, String key, List<String> columns) {
             return found;
         }
 
-        JsonLayout layout(String name) {
+        JsonLayout layout(TableInput input) {
+            String name = input.name();
             if (arrayData && !columns.isEmpty()) return new JsonLayout(Shape.ARRAY, "data", columns);
             if (namesColumn && !namesCell && fitting.isEmpty()) return new JsonLayout(Shape.BY_COLUMN, null, null);
             List<String> tables = fitting.isEmpty() && !namesCell ? lists : fitting;
             if (tables.size() > 1)
                 throw new IllegalArgumentException(name + " needs one list of rows, got one each under "
                         + Cells.listed(tables) + "; save each in a file of its own");
-            if (tables.size() == 1) return new JsonLayout(Shape.ARRAY, tables.get(0), null);
+            if (tables.size() == 1) {
+                String key = tables.get(0);
+                List<String> others =
+                        lists.stream().filter(list -> !list.equals(key)).toList();
+                input.note("read the rows under the key " + Cells.shown(key)
+                        + (others.isEmpty() ? "" : ", not " + Cells.listed(others)));
+                return new JsonLayout(Shape.ARRAY, key, null);
+            }
             if (namesCell || hasScalar) return new JsonLayout(Shape.LINES, null, null);
             boolean byRow = !hasArray && (innerNamesCell || !numberedCells);
+            if (byRow && namedRows && needed.isEmpty())
+                input.doubt(
+                        name
+                                + " needs keys that tell rows from columns, got names for both; save it as a list of records, as pandas does with to_json(orient=\"records\")");
             return new JsonLayout(byRow ? Shape.BY_ROW : Shape.BY_COLUMN, null, null);
         }
     }

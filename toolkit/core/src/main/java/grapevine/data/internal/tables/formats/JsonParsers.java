@@ -11,10 +11,9 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import grapevine.data.internal.tables.Cells;
 import java.io.IOException;
-import java.nio.charset.Charset;
 
 /** Opens a JSON file within limits, as often as it is needed, and words the errors of its syntax. */
-record JsonParsers(TableInput input, Charset charset) {
+record JsonParsers(TableInput input) {
     private static final int MAX_DEPTH = 100, MAX_TEXT = 20_000_000, MARGIN = 16;
 
     interface Pass<T> {
@@ -58,7 +57,7 @@ record JsonParsers(TableInput input, Charset charset) {
     /** Runs a pass with a parser on the first token. To find keys that come twice, it has to keep them all. */
     <T> T read(boolean uniqueKeys, Pass<T> pass) throws IOException {
         try (TextFile text = new TextFile(input.file());
-                JsonParser json = factory(uniqueKeys).createParser(text.reader(charset))) {
+                JsonParser json = factory(uniqueKeys).createParser(text.reader(input))) {
             try {
                 json.nextToken();
                 return pass.over(json, text);

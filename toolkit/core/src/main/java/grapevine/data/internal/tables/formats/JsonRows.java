@@ -2,9 +2,11 @@ package grapevine.data.internal.tables.formats;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import grapevine.base.internal.tables.TypedCell;
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.MemoryBudget;
 import grapevine.data.internal.tables.Selection;
+import grapevine.data.internal.tables.TextTable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,6 +35,7 @@ final class JsonRows {
     private final Selection selection;
     private Map<String, List<TypedCell>> columns;
     private long visited;
+    private TextFile whole; // the file, after a pass over all its rows
 
     JsonRows(JsonParsers parsers, JsonLayout layout) {
         this.parsers = parsers;
@@ -51,12 +54,17 @@ final class JsonRows {
         visited = 0;
         if (layout.shape() == JsonLayout.Shape.BY_COLUMN) byColumn(visitor);
         else
-            parsers.read(
-                    true,
-                    (json, text) -> stream(json, (number, cells, array) -> {
-                        if (++visited % CHECK_EVERY == 0) checkSize(cells.size(), text.share());
-                        visitor.row(number, cells, array);
-                    }));
+            whole = parsers.read(true, (json, text) -> {
+                stream(json, (number, cells, array) -> {
+                    if (++visited % CHECK_EVERY == 0) checkSize(cells.size(), text.share());
+                    visitor.row(number, cells, array);
+                });
+                return text;
+            });
+    }
+
+    void noteCharset(TextTable table) {
+        whole.noteCharset(table, parsers.input());
     }
 
     private void checkSize(int width, double share) {
@@ -65,12 +73,12 @@ final class JsonRows {
             budget.requireBytes(name, KEY_BYTES * visited, "its keys", "save it as JSON Lines");
     }
 
-    private long stream(JsonParser json, Visitor visitor) throws IOException {
+    private void stream(JsonParser json, Visitor visitor) throws IOException {
         long rows = 0;
         if (layout.shape() == JsonLayout.Shape.LINES) {
-            for (; json.hasCurrentToken(); json.nextToken(), rows++)
+            for (; json.hasCurrentToken(); json.nextToken())
                 visit(json, json.currentTokenLocation().getLineNr(), visitor);
-            return rows;
+            return;
         }
         if (layout.key() != null) {
             while (!layout.key().equals(json.nextFieldName())) {
@@ -84,7 +92,6 @@ final class JsonRows {
             throw new IllegalArgumentException(
                     name + " line " + json.currentTokenLocation().getLineNr()
                             + " needs to end after its list of rows, got more; join the lists, or give each row a line");
-        return rows;
     }
 
     private void visit(JsonParser json, long number, Visitor visitor) throws IOException {
@@ -130,7 +137,11 @@ final class JsonRows {
     }
 
     private void byColumn(Visitor visitor) throws IOException {
-        if (columns == null) columns = parsers.read(true, (json, text) -> readColumns(json));
+        if (columns == null)
+            whole = parsers.read(true, (json, text) -> {
+                columns = readColumns(json);
+                return text;
+            });
         int rows = columns.values().stream().mapToInt(List::size).max().orElse(0);
         budget.requireCells(name, rows, columns.size(), 0);
         for (int row = 0; row < rows; row++) {

@@ -1,6 +1,6 @@
 package grapevine.data.internal.tables.formats;
 
-import grapevine.data.internal.tables.Cells;
+import grapevine.base.internal.tables.TypedCell;
 import grapevine.data.internal.tables.Declared;
 import grapevine.data.internal.tables.Dialect;
 import grapevine.data.internal.tables.TextTable;
@@ -33,20 +33,13 @@ final class JsonTableReader {
     }
 
     static TextTable read(TableInput input) throws IOException {
-        return TextFile.decoded(input, charset -> {
-            JsonParsers parsers = new JsonParsers(input, charset);
-            JsonLayout layout =
-                    parsers.read(false, (json, text) -> JsonLayout.of(json, input.name(), input.selection()));
-            Set<String> categories =
-                    "data".equals(layout.key()) && !input.selection().earlier()
-                            ? parsers.read(false, (json, text) -> JsonLayout.categories(json))
-                            : Set.of();
-            TextTable table =
-                    new JsonTableReader(input, new JsonRows(parsers, layout)).read(layout.columns(), categories);
-            if (layout.key() != null && layout.columns() == null)
-                input.note("read the rows under the key " + Cells.shown(layout.key()));
-            return table;
-        });
+        JsonParsers parsers = new JsonParsers(input);
+        JsonLayout layout = parsers.read(false, (json, text) -> JsonLayout.of(json, input));
+        Set<String> categories =
+                "data".equals(layout.key()) && !input.selection().earlier()
+                        ? parsers.read(false, (json, text) -> JsonLayout.categories(json))
+                        : Set.of();
+        return new JsonTableReader(input, new JsonRows(parsers, layout)).read(layout.columns(), categories);
     }
 
     private TextTable read(List<String> given, Set<String> categories) throws IOException {
@@ -59,10 +52,11 @@ final class JsonTableReader {
                 && (dialect.header() != null || !dialect.columns().isEmpty()))
             throw new IllegalArgumentException("header(present) and columns(names) need rows without names, got "
                     + input.file().getFileName() + ", which names its columns; leave the options out");
-        HeaderRow header = new HeaderRow(dialect, input.selection());
-        List<String> names = unnamed ? header.names(first, name) : given != null ? given : keys();
+        HeaderRow header = new HeaderRow(input);
+        boolean named = unnamed && header.matches(first) > 0;
+        List<String> names = unnamed ? header.names(first, List.of(), named, name) : given != null ? given : keys();
         if (arrays && names.size() != first.size()) throw wrongWidth(1, names.size(), first.size());
-        boolean skipFirst = unnamed && header.isHeader(first);
+        boolean skipFirst = unnamed && (named || dialect.hasHeader());
         TextTable table = input.table(names, rows.unit());
         try (TypedRows typed = new TypedRows(table, name, unnamed ? header.remedy(names) : "", input)) {
             typed.expect(count, 0);
@@ -75,6 +69,7 @@ final class JsonTableReader {
                 });
                 typed.add(number, row, (double) added / (double) count);
             });
+            rows.noteCharset(table);
             typed.declareTexts();
             for (int c = 0; c < names.size(); c++)
                 if (categories.contains(names.get(c))) typed.declare(c, Declared.CATEGORIES);

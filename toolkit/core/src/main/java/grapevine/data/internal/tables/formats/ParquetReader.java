@@ -1,5 +1,6 @@
 package grapevine.data.internal.tables.formats;
 
+import grapevine.base.internal.tables.TypedCell;
 import grapevine.data.internal.io.DuckDb;
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.Declared;

@@ -1,5 +1,6 @@
 package grapevine.data.internal.tables.formats;
 
+import grapevine.base.internal.tables.RowParser;
 import grapevine.data.internal.tables.Category;
 import grapevine.data.internal.tables.NumberParser;
 import grapevine.data.internal.tables.Selection;
@@ -186,11 +187,5 @@ final class RowFilter {
     private int firstSkippable() {
         if (input.selection().totals() == Selection.Totals.ALL) return 0;
         return labels != null || input.selection().totalsByName() ? table.rows() : Math.max(0, table.rows() - 1);
-    }
-
-    /** Tells of the first empty row among rows to predict, unless its line is 0. */
-    void warnOfGap(long line) {
-        if (!needsLabels && line > 0)
-            input.note("warning: empty rows get no prediction, the first in " + table.unit + " " + line);
     }
 }

@@ -1,6 +1,7 @@
 package grapevine.data.internal.tables.formats;
 
 import grapevine.data.internal.io.Reading;
+import grapevine.data.internal.tables.Advice;
 import grapevine.data.internal.tables.Dialect;
 import grapevine.data.internal.tables.TextTable;
 import java.io.IOException;
@@ -34,7 +35,7 @@ public final class TableFiles {
         Map<Path, TableFormat> formats = new LinkedHashMap<>();
         for (Path file : files)
             try {
-                formats.put(file, TableFormat.of(file, String.valueOf(file.getFileName()), dialect));
+                formats.put(file, TableFormat.of(file, String.valueOf(file.getFileName()), dialect, Advice.ALL));
             } catch (IOException e) {
                 throw Reading.unreadable(file, e);
             }
@@ -47,7 +48,7 @@ public final class TableFiles {
     /** Reads the selected columns. */
     public static TextTable read(TableInput input) {
         try {
-            TableFormat format = TableFormat.of(input.file(), input.name(), input.dialect());
+            TableFormat format = TableFormat.of(input.file(), input.name(), input.dialect(), input.advice());
             if (!input.dialect().hint()) TableFormat.requireOptions(input.file(), input.dialect(), List.of(format));
             return switch (format) {
                 case CSV -> new CsvReader(input).read();

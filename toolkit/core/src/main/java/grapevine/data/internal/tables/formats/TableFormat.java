@@ -1,5 +1,7 @@
 package grapevine.data.internal.tables.formats;
 
+import grapevine.base.internal.tables.ForeignFormats;
+import grapevine.data.internal.tables.Advice;
 import grapevine.data.internal.tables.Dialect;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -8,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.apache.commons.io.IOUtils;
 
 /** The formats that are read, each with the options that apply to it. */
 enum TableFormat {
@@ -30,24 +33,26 @@ enum TableFormat {
     }
 
     /** Tells the format by the content, and refuses those that are known but not read. */
-    static TableFormat of(Path file, String name, Dialect dialect) throws IOException {
-        String bytes;
-        boolean gzip;
+    static TableFormat of(Path file, String name, Dialect dialect, Advice advice) throws IOException {
+        ForeignFormats foreign = new ForeignFormats(name, "to be CSV, xlsx, Parquet, JSON or ARFF");
         try (TextFile text = new TextFile(file)) {
-            bytes = text.firstBytes();
-            gzip = text.isGzip();
+            String bytes = text.firstBytes();
+            boolean zip = ForeignFormats.isZip(bytes);
+            if (zip
+                    || (bytes.startsWith("PAR1")
+                            && (bytes.startsWith("\025", 4) || ParquetReader.endsLikeParquet(file)))) {
+                if (text.isGzip()) throw foreign.refusal("a gzip'ed workbook, zip or Parquet file; unpack it");
+                if (zip) foreign.requireWorkbook(file);
+                return zip ? WORKBOOK : PARQUET;
+            }
+            foreign.refuseBytes(bytes);
         }
-        boolean zip = bytes.startsWith("PK\003\004") || bytes.startsWith("PK\005\006");
-        if (zip || (bytes.startsWith("PAR1") && (bytes.startsWith("\025", 4) || ParquetReader.endsLikeParquet(file)))) {
-            if (gzip) throw ForeignFormats.refusal(name, "a gzip'ed workbook, zip or Parquet file; unpack it");
-            if (zip) ForeignFormats.requireWorkbook(file, name);
-            return zip ? WORKBOOK : PARQUET;
-        }
-        ForeignFormats.refuse(name, bytes);
         String head;
         try (TextFile text = new TextFile(file)) {
-            head = text.firstCharacters(HEAD);
+            char[] first = new char[HEAD];
+            head = new String(first, 0, IOUtils.read(text.reader(name, dialect, advice), first));
         }
+        foreign.refuseMarkup(head);
         if (JsonParsers.isJson(name, head, head.length() < HEAD)) return JSON;
         // With names or header(false), the rows of an ARFF file are delimited text below titles.
         return ArffReader.isArff(name, head) && dialect.hasHeader() ? ARFF : CSV;

@@ -1,33 +1,30 @@
 package grapevine.data.internal.tables.formats;
 
+import grapevine.base.internal.files.TextDecoder;
 import grapevine.data.internal.io.Archive;
+import grapevine.data.internal.tables.Advice;
 import grapevine.data.internal.tables.Dialect;
 import grapevine.data.internal.tables.TextTable;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
-import org.apache.commons.io.ByteOrderMark;
-import org.apache.commons.io.IOUtils;
-import org.apache.commons.io.input.BOMInputStream;
+import java.util.zip.GZIPInputStream;
 import org.apache.commons.io.input.BoundedInputStream;
 
-/** An open text file, gzip'ed or not. Bytes that are invalid in its encoding fail instead of being replaced. */
+/** An open text file of a table, gzip'ed or not. It is read once: as its first bytes, or as text. */
 final class TextFile implements AutoCloseable {
-    private static final int BUFFER = 1 << 16, HEAD = 512;
+    private static final int BUFFER = 1 << 16, HEAD = 4096;
 
     private final BoundedInputStream counted;
     private final Path file;
     private final long size;
     private boolean gzip;
+    private TextDecoder decoder;
 
     TextFile(Path file) throws IOException {
         this.file = file;
@@ -37,43 +34,17 @@ final class TextFile implements AutoCloseable {
                 .get();
     }
 
-    /** Reads a table from a text in one encoding. */
-    interface Decoding {
-        TextTable read(Charset charset) throws IOException;
-    }
-
-    /** Reads UTF-8 or the user's encoding. A file that is not UTF-8 is read again as Windows-1252. */
-    static TextTable decoded(TableInput input, Decoding decoding) throws IOException {
-        Dialect dialect = input.dialect();
-        boolean fixed = dialect.charset() != null && !dialect.hint();
-        String other = Objects.requireNonNullElse(dialect.charset(), "windows-1252");
-        try {
-            try {
-                return decoding.read(fixed ? Charset.forName(other) : StandardCharsets.UTF_8);
-            } catch (CharacterCodingException e) {
-                if (fixed) throw e;
-                input.guess("read as " + other + ", since it is not UTF-8", "charset(name)");
-                TextTable table = decoding.read(Charset.forName(other));
-                table.guessedCharset = Charset.forName(other);
-                return table;
-            }
-        } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException(
-                    input.name() + " needs text in " + (fixed ? "" : "UTF-8 or ") + other + ", got other bytes; "
-                            + input.advice().orRewrite("call charset(name) with its encoding"),
-                    e);
-        }
-    }
-
     private InputStream unpacked() throws IOException {
         InputStream bytes = new BufferedInputStream(counted);
-        gzip = head(bytes).startsWith("\037\213");
-        return gzip ? new BufferedInputStream(Archive.gunzipTable(file, bytes)) : bytes;
+        bytes.mark(2);
+        gzip = (bytes.read() | (bytes.read() << 8)) == GZIPInputStream.GZIP_MAGIC;
+        bytes.reset();
+        return gzip ? Archive.gunzipTable(file, bytes) : bytes;
     }
 
-    /** The first bytes after unpacking, one in each character. A file is read once: by this, or as text. */
+    /** The first bytes after unpacking, one in each character. */
     String firstBytes() throws IOException {
-        return head(unpacked());
+        return new String(unpacked().readNBytes(HEAD), StandardCharsets.ISO_8859_1);
     }
 
     /** Whether it turned out to be gzip'ed. */
@@ -81,46 +52,23 @@ final class TextFile implements AutoCloseable {
         return gzip;
     }
 
-    /** Up to so many characters, which tell the format; other bytes than those of Unicode stand for themselves. */
-    String firstCharacters(int most) throws IOException {
-        char[] head = new char[most];
-        return new String(head, 0, IOUtils.read(reader(StandardCharsets.ISO_8859_1, CodingErrorAction.REPLACE), head));
+    BufferedReader reader(TableInput input) throws IOException {
+        return reader(input.name(), input.dialect(), input.advice());
     }
 
-    /** Its text, in this encoding unless the first bytes show a Unicode one. */
-    BufferedReader reader(Charset charset) throws IOException {
-        return reader(charset, CodingErrorAction.REPORT);
+    /** Its text. The encoding of another file counts only if this one is not in Unicode. */
+    BufferedReader reader(String name, Dialect dialect, Advice advice) throws IOException {
+        Charset charset = dialect.charset() == null ? null : Charset.forName(dialect.charset());
+        String remedy = TextDecoder.SAVE_AS_UTF_8 + advice.orCall("charset(name) with its encoding");
+        decoder = new TextDecoder(unpacked(), name, dialect.hint() ? null : charset, charset, remedy);
+        return new BufferedReader(decoder, BUFFER);
     }
 
-    private BufferedReader reader(Charset charset, CodingErrorAction invalid) throws IOException {
-        InputStream bytes = unpacked();
-        String head = head(bytes);
-        BOMInputStream in = BOMInputStream.builder()
-                .setInputStream(bytes)
-                .setByteOrderMarks(
-                        ByteOrderMark.UTF_8,
-                        ByteOrderMark.UTF_16BE,
-                        ByteOrderMark.UTF_16LE,
-                        ByteOrderMark.UTF_32BE,
-                        ByteOrderMark.UTF_32LE)
-                .get();
-        Charset found = in.hasBOM() ? Charset.forName(in.getBOMCharsetName()) : unmarked(head, charset);
-        return new BufferedReader(new InputStreamReader(in, found.newDecoder().onMalformedInput(invalid)), BUFFER);
-    }
-
-    /** In UTF-16, every other byte of digits and separators is 0. */
-    private static Charset unmarked(String head, Charset otherwise) {
-        int[] zeros = new int[2];
-        for (int i = 0; i < head.length(); i++) if (head.charAt(i) == 0) zeros[i % 2]++;
-        if (Math.abs(zeros[0] - zeros[1]) <= head.length() / 4) return otherwise;
-        return zeros[0] > zeros[1] ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE;
-    }
-
-    private static String head(InputStream in) throws IOException {
-        in.mark(HEAD);
-        byte[] head = in.readNBytes(HEAD);
-        in.reset();
-        return new String(head, StandardCharsets.ISO_8859_1);
+    /** Notes the encoding of a table that was read from it, if that was guessed. */
+    void noteCharset(TextTable table, TableInput input) {
+        table.guessedCharset = decoder.guessed();
+        if (table.guessedCharset != null)
+            input.guess("read as " + table.guessedCharset + ", since it is not UTF-8", "charset(name)");
     }
 
     /** The share of the file that has been read. */

@@ -1,6 +1,7 @@
 package grapevine.data.internal.tables.formats;
 
 import grapevine.base.internal.UserNotes;
+import grapevine.base.internal.tables.TypedCell;
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.Declared;
 import grapevine.data.internal.tables.NumberParser;
@@ -8,17 +9,13 @@ import grapevine.data.internal.tables.Report;
 import grapevine.data.internal.tables.TextColumn;
 import grapevine.data.internal.tables.TextTable;
 import java.io.InterruptedIOException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 
 /** Fills a table with cells of known types, within the memory budget, and shows the progress of a large one. */
 final class TypedRows implements AutoCloseable {
     static final int MAX_COLUMNS = 100_000, MAX_CELLS = 2_000_000_000;
     private static final int CHECK_EVERY = 1 << 18, LARGE = 20_000_000; // characters, and one for each cell
-
-    private static final int MAX_SPELLINGS = 1000;
 
     private final TextTable table;
     private final TableInput input;
@@ -29,9 +26,6 @@ final class TypedRows implements AutoCloseable {
 
     /** Whether the rows came without a {@link RowFilter}. No option could bring one back, so summaries are only named. */
     private boolean unfiltered;
-
-    /** For each column, the cells of its first different texts as they were written. */
-    private final Map<Integer, Map<String, String>> spellings = new HashMap<>();
 
     /** Applies the selection to an empty table, whose header messages call {@code place}. */
     TypedRows(TextTable table, String place, String remedy, TableInput input) {
@@ -105,25 +99,6 @@ final class TypedRows implements AutoCloseable {
     void add(long line, TypedCell[] cells, double share) throws InterruptedIOException {
         table.add(line, texts(cells, share));
         unfiltered = true;
-        for (int c = 0; c < cells.length; c++)
-            if (cells[c] != null && cells[c].kind() == TypedCell.Kind.TEXT && !cells[c].isEmpty() && table.stores(c)) {
-                Map<String, String> seen = spellings.computeIfAbsent(c, first -> new HashMap<>());
-                if (seen.size() < MAX_SPELLINGS) seen.putIfAbsent(cells[c].written(), cells[c].text());
-            }
-    }
-
-    /** Only among words that repeat, since free texts often end in spaces. */
-    private void warnOfSpaces(int column, Map<String, String> seen) {
-        if (seen.size() == MAX_SPELLINGS || 2 * seen.size() > table.rows()) return;
-        Map<String, String> first = new HashMap<>();
-        for (String written : seen.keySet().stream().sorted().toList()) {
-            String other = first.putIfAbsent(seen.get(written), written);
-            if (other == null) continue;
-            input.note("warning: \"" + Cells.shown(other) + "\" and \"" + Cells.shown(written) + "\" in "
-                    + Cells.shown(table.names().get(column))
-                    + " are read as one, since spaces around a text do not count");
-            return;
-        }
     }
 
     /** The texts of a row that the caller may add to the table. */
@@ -183,7 +158,7 @@ final class TypedRows implements AutoCloseable {
         }
         report.requireNoProblems();
         table.finish("");
-        if (!input.selection().earlier()) spellings.forEach(this::warnOfSpaces);
+
         SummaryRows summaries = unfiltered ? SummaryRows.of(table, input) : null;
         if (summaries != null) summaries.sift(false, table.rows());
         return table;

@@ -1,6 +1,5 @@
-package grapevine.data.internal.tables.formats;
+package grapevine.base.internal.tables;
 
-import grapevine.data.internal.tables.ParsedColumn;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.LocalDate;
@@ -74,7 +73,7 @@ record NumberStyle(Type type, int digits) {
                             .stripTrailingZeros()) + "%");
         if (type != Type.PLAIN) {
             double days = Double.parseDouble(value);
-            if (type == Type.TIME && !earlier && days >= 1 && days < ParsedColumn.LONGEST_TIME)
+            if (type == Type.TIME && !earlier && days >= 1 && days < Workbook.LONGEST_TIME)
                 return new TypedCell(date(days, zero(from1904), false), TypedCell.Kind.LONG_TIME);
             if (days >= 0 && days < LAST_DAY + 1) return TypedCell.of(date(days, from1904));
         }

@@ -1,20 +1,16 @@
-package grapevine.data.internal.tables.formats;
+package grapevine.base.internal.tables;
 
 import com.fasterxml.jackson.core.io.NumberInput;
 import com.fasterxml.jackson.core.io.NumberOutput;
-import grapevine.data.internal.tables.Cells;
 import java.math.BigDecimal;
 
-/**
- * A cell of a format that knows its type, with the text that a CSV file would have for it.
- *
- * @param written the same with its surrounding spaces
- */
-record TypedCell(String text, Kind kind, String written) {
-    static final TypedCell EMPTY = new TypedCell("", Kind.TEXT);
+/** A cell of a format that knows its type, with the text that a CSV file would have for it. */
+public record TypedCell(String text, Kind kind) {
+    /** No value. */
+    public static final TypedCell EMPTY = new TypedCell("", Kind.TEXT);
 
     /** The text of a number has a decimal point. That of an unusable cell says what it is, such as "a list". */
-    enum Kind {
+    public enum Kind {
         TEXT,
         NUMBER,
         /** A time of 24 hours or more, written as the date on which it ends. */
@@ -22,17 +18,13 @@ record TypedCell(String text, Kind kind, String written) {
         UNUSABLE
     }
 
-    TypedCell(String text, Kind kind) {
-        this(text, kind, text);
-    }
-
-    static TypedCell of(String text) {
-        String written = text.replace("\r\n", "\n").replace('\r', '\n');
-        return new TypedCell(Cells.strip(written), Kind.TEXT, written);
+    /** A text, without surrounding spaces. */
+    public static TypedCell of(String text) {
+        return new TypedCell(CellText.strip(text.replace("\r\n", "\n").replace('\r', '\n')), Kind.TEXT);
     }
 
     /** Programs write the same class as 1 and as 1.0. */
-    static TypedCell number(String text) {
+    public static TypedCell number(String text) {
         if (!text.endsWith(".0")) return new TypedCell(text, Kind.NUMBER);
         String whole = text.substring(0, text.length() - 2);
         if (whole.isEmpty() || whole.equals("-") || whole.equals("+")) return new TypedCell("0", Kind.NUMBER);
@@ -44,7 +36,8 @@ record TypedCell(String text, Kind kind, String written) {
         return new BigDecimal(NumberOutput.toString(NumberInput.parseDouble(text, true), true)).stripTrailingZeros();
     }
 
-    boolean isEmpty() {
+    /** Whether it has no value. */
+    public boolean isEmpty() {
         return text.isEmpty();
     }
 }
