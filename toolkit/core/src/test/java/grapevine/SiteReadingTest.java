@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.data.Csv;
-import grapevine.data.internal.tables.loading.NewRows;
+import grapevine.data.internal.tables.loading.ReadRows;
 import grapevine.data.internal.tables.loading.ReaderRules;
 import grapevine.internal.migration.OldReaders;
 import grapevine.internal.peers.PeerSetup;
@@ -128,7 +128,7 @@ class SiteReadingTest {
 
     private int examples(Csv sample, List<String> rows) {
         assertCovered(planOf(study(sample), folder), rows);
-        return NewRows.labelled(
+        return ReadRows.labelled(
                         sample.load().metadata().encoding(),
                         write(folder, rows),
                         List.of("ill", "well"),

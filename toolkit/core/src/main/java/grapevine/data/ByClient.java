@@ -8,8 +8,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * The split that the data come with: client i gets the examples of {@code dataset.clients().get(i)}. It is the default
- * for a {@link Dataset} or a reader of files that names its clients. A source of your own has to return it from
- * {@link Source#partition}. {@link BySubject} divides these examples among fewer clients.
+ * for all data that name their clients. {@link BySubject} divides these examples among fewer clients.
  *
  * <pre>{@code
  *   Experiment.ring(3).data(new Csv(Path.of("patients.csv"), "outcome").clients("hospital"))

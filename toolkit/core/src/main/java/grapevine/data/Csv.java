@@ -15,6 +15,8 @@ import grapevine.data.internal.tables.CellEdits.Rescaling;
 import grapevine.data.internal.tables.CellFormat;
 import grapevine.data.internal.tables.Dialect;
 import grapevine.data.internal.tables.RowChoices;
+import grapevine.data.internal.tables.SettledDoubts;
+import grapevine.data.internal.tables.SettledDoubts.RowMatch;
 import grapevine.data.internal.tables.SourceInputs;
 import grapevine.data.internal.tables.TableOptions;
 import grapevine.data.internal.tables.loading.ReaderRules;
@@ -35,10 +37,11 @@ import org.apache.commons.io.IOUtils;
  *   new Csv(Path.of("penguins.csv"), "species").clients("island").leaveOut("year").fillMissing(true)
  * }</pre>
  *
- * <p>A random fifth of the rows is for testing. Numbers are standardised with the mean and standard deviation of the
- * training rows. Each word becomes a feature: 1 in rows with this word, otherwise 0. The classes are the sorted labels.
- * Separator, encoding, header and types are inferred; each guess is printed with the call that overrules it. In a cell,
- * {@link #load} shows what was read. A file that has changed is read again.
+ * <p>A fifth of the rows is for testing: those that a column marks, or else whole people, the latest rows of a series, or
+ * random rows. Numbers are standardised with the mean and standard deviation of the training rows. Each word becomes a
+ * feature: 1 in rows with this word, otherwise 0. The classes are the sorted labels. What can be read in two ways is
+ * refused, with a call for each. In a cell, {@link #load} shows what was read, and its {@code notes()} list what the reader
+ * did. A file that has changed is read again.
  *
  * @param file the file, or a folder with files for each client
  * @param label the name of the column of labels; null if there is none
@@ -73,6 +76,9 @@ import org.apache.commons.io.IOUtils;
  * @param splitBy the column that marks training and test rows, or null
  * @param select the only columns that may be features; empty: all
  * @param scaleBySite whether each site's numbers are standardised by its own training rows
+ * @param asWritten columns whose cells mean what they say, however odd they look
+ * @param dropRows rows that are left out
+ * @param holdOutRandom whether the test rows are drawn one by one, even if rows belong to people or follow each other in time
  * @param rules set by Grapevine when it opens a stored run whose data it would now read otherwise
  */
 public record Csv(
@@ -109,6 +115,9 @@ public record Csv(
         @Added String splitBy,
         @Added("[]") List<String> select,
         @Added("false") boolean scaleBySite,
+        @Added("[]") List<String> asWritten,
+        @Added("[]") List<RowMatch> dropRows,
+        @Added("false") boolean holdOutRandom,
         @Transient ReaderRules rules)
         implements Source {
 
@@ -128,7 +137,9 @@ public record Csv(
         rescale = edits.rescalings();
         holdOutLatest = TableSources.names("holdOutLatest", holdOutLatest);
         RowChoices rows = TableSources.rows(holdOutLatest, holdOutLastRows, holdOutGroups, window, splitBy);
-        rows.check(label, test != null);
+        rows.check(label, test != null, holdOutRandom);
+        asWritten = TableSources.names("asWritten", asWritten);
+        dropRows = List.copyOf(dropRows);
         files = SiteFiles.checked(files);
         Dialect dialect = new Dialect(separator, charset, header, skipLines, columns, false, quotes, sheet);
         columns = dialect.columns();
@@ -170,6 +181,9 @@ public record Csv(
                 null,
                 List.of(),
                 false,
+                List.of(),
+                List.of(),
+                false,
                 null);
     }
 
@@ -188,7 +202,7 @@ public record Csv(
         this(FileNames.path("Csv(file, label)", file), label);
     }
 
-    /** A table without labels, for {@link #texts}, or for a trained model to predict. */
+    /** A table without labels, for {@link #table}, for {@link #texts}, or for a trained model to predict. */
     public Csv(Path file) {
         this(file, null, 0);
     }
@@ -232,7 +246,7 @@ public record Csv(
         return Records.with(this, "scaleBySite", own);
     }
 
-    /** Uses these columns as features, even if they look like row numbers or ids, or name the clients. */
+    /** Uses these columns as features, even if they look like row numbers or ids, repeat the label, or name the clients. */
     public Csv keep(String... columns) {
         return Records.with(this, "keep", TableSources.and(keep, columns));
     }
@@ -324,9 +338,32 @@ public record Csv(
                         rescale, new Rescaling(column, factor, offset, TableSources.and(List.of(), clients))));
     }
 
-    /** Leaves out rows without a label, and test rows with a label that the training rows lack. A note has their number. */
+    /** Leaves out rows without a label. A note has their number. */
     public Csv dropUnlabelled(boolean drop) {
         return Records.with(this, "dropUnlabelled", drop);
+    }
+
+    /** Leaves out the rows that have this cell in a column, such as {@code dropRows("region", "Total")}. A note has their lines. */
+    public Csv dropRows(String column, String cell) {
+        return Records.with(this, "dropRows", TableSources.plus(dropRows, new RowMatch(column, cell)));
+    }
+
+    /**
+     * Says that the cells of these columns mean what they say, where the reader would refuse them as doubtful: -999 is a
+     * measurement, or one site really has other categories or far larger numbers.
+     */
+    public Csv asWritten(String... columns) {
+        return Records.with(this, "asWritten", TableSources.and(asWritten, columns));
+    }
+
+    /**
+     * Tests on a random fifth of the rows, even if several rows belong to one person or neighbours in time are alike. The
+     * scores then hold for further rows of the same people and the same period, and not for new ones.
+     *
+     * @throws IllegalArgumentException together with another choice of test rows, or a {@link Window}
+     */
+    public Csv holdOutRandom(boolean random) {
+        return Records.with(this, "holdOutRandom", random);
     }
 
     /**
@@ -408,8 +445,8 @@ public record Csv(
      * Tests on this file, or on a folder with a file for each client, instead of on a random fifth.
      *
      * <p>Its columns are found by name, and it may be saved in another way than the training file. A word that the
-     * training file lacks is encoded as zeros, with a warning. A label that no training row has is refused, unless you
-     * call {@code dropUnlabelled(true)}.
+     * training file lacks is encoded as zeros. A label that no training row has is refused, unless {@link #asWritten}
+     * names the column of labels: its rows then count as errors.
      */
     public Csv test(Path file) {
         return Records.with(this, "test", TableSources.given("test(file)", file));
@@ -485,8 +522,7 @@ public record Csv(
      *
      * <p>Up to 99 lines of titles are skipped, as are a repeated header and empty rows and columns. Numbers may be
      * written as {@code 1 234}, {@code 1'234} or {@code (12)}, and {@code 12%} is 12. Frequent codes of one or two
-     * letters that differ only in case, such as {@code Aa} and {@code AA}, stay apart. The first 12 guesses and the
-     * first 12 warnings are printed.
+     * letters that differ only in case, such as {@code Aa} and {@code AA}, stay apart.
      *
      * <p>A table has fewer than 100,000 clients, and a folder at most 200,000 files. Reading needs 8 bytes for each
      * cell and 4 for each feature, or the size of the text if that is more. A workbook may unpack to 100 times its size
@@ -504,7 +540,30 @@ public record Csv(
         Records.require(
                 label != null,
                 "training on " + file.getFileName() + " needs a column of labels, got none; use new Csv(file, label)");
-        return Memory.recall(List.of(this, states()), () -> Notes.print(read()));
+        return Memory.recall(List.of(this, states()), this::read);
+    }
+
+    /**
+     * The rows as a table of tablesaw, to plot, filter or join them.
+     *
+     * <pre>{@code
+     *   Plot.of(new Csv("results.csv").table(), "round", "accuracy").colour("method")
+     * }</pre>
+     *
+     * <p>Columns hold whole numbers, numbers, dates, times, truth values or texts, and a cell may be missing. Numbers lose their
+     * units and may be infinite, and times with a zone are converted to UTC. The files of a folder are joined by the names of
+     * their columns, and a further column {@code file} tells them apart. The options for the format, for columns and for
+     * corrections apply.
+     *
+     * @throws IllegalArgumentException with a line for each column that can be read in two ways
+     * @throws java.io.UncheckedIOException if a file cannot be read
+     */
+    public tech.tablesaw.api.Table table() {
+        return TableSources.withReader(
+                options(),
+                dialect(),
+                rules,
+                reader -> reader.readPlain(pairs(false).siteFiles()));
     }
 
     /** Changes whenever one of the files is written. */
@@ -516,7 +575,7 @@ public record Csv(
         return new SiteFiles(file, test, files, pairs, rules.undeclared());
     }
 
-    /** Reads the file anew, and prints no notes. */
+    /** Reads the file anew. */
     Dataset read() {
         return rules.reader() != null
                 ? TableSources.dataset(this::named, rules.reader().read(file, options()))
@@ -553,7 +612,7 @@ public record Csv(
                 rules.totalsByName(),
                 select,
                 scaleBySite,
-                rules.lenient());
+                new SettledDoubts(asWritten, dropRows, holdOutRandom, rules.lenient()));
     }
 
     Dialect dialect() {
@@ -563,9 +622,7 @@ public record Csv(
     @Override
     public Partition partition() {
 
-        return clients != null || (Files.isDirectory(file) && siteFiles().namesSites())
-                ? new ByClient()
-                : Source.super.partition();
+        return clients != null || (Files.isDirectory(file) && siteFiles().namesSites()) ? new ByClient() : new Iid();
     }
 
     /** Changes whenever the file is written. */

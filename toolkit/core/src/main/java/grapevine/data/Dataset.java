@@ -9,7 +9,6 @@ import grapevine.data.internal.tables.SourceInputs;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /**
  * A data set in memory: examples with a class each. They may have masks too, which mark an object in an image, or
@@ -120,6 +119,11 @@ public record Dataset(
         return new Dataset(name, shape, classes, train, test, metadata);
     }
 
+    /** The same data set with only the training examples at these positions, and these test examples. */
+    Dataset keeping(int[] positions, Samples test) {
+        return new Dataset(name, shape, classes, train.at(positions), test, metadata.keeping(positions));
+    }
+
     /** The same data set, which knows how a source has split it. */
     Dataset splitBy(SourceInputs source) {
         return new Dataset(name, shape, classes, train, test, metadata.splitBy(source));
@@ -132,7 +136,7 @@ public record Dataset(
 
     /**
      * Names the subjects 0, 1, ... of {@link Samples#of}. The partition {@link ByClient} makes each a client. It is
-     * the default if you give this data set to an experiment, but a {@link Source} of your own has to ask for it.
+     * the default for such data.
      *
      * @throws IllegalArgumentException if a training example belongs to none of them
      */
@@ -141,17 +145,15 @@ public record Dataset(
         return new Dataset(name, shape, classes, train, test, metadata.with("clients", names));
     }
 
-    /** What the reader guessed or warns of, a line each. */
+    /** What the reader did, a line each, such as the rows that it skipped and how it chose the test rows. */
     public List<String> notes() {
-        return Stream.concat(metadata.notes().stream(), metadata.findings().stream())
-                .toList();
+        return metadata.notes();
     }
 
     /** The same data set with these notes. */
     public Dataset notes(List<String> lines) {
         requireAll(name, "notes", lines);
-        return new Dataset(
-                name, shape, classes, train, test, metadata.with("notes", lines).with("findings", List.of()));
+        return new Dataset(name, shape, classes, train, test, metadata.with("notes", lines));
     }
 
     /**
@@ -194,7 +196,7 @@ public record Dataset(
         return train.targetWidth() > 0 && metadata.labelSpace() == null;
     }
 
-    /** What was read: the columns of a table, the examples per class and client, and warnings. */
+    /** What was read: the columns of a table, and the examples per class and client. */
     @Override
     public String toString() {
         return DatasetSummary.of(this);

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The text that shows a data set: its size, its columns, its examples per class and client, and warnings. */
+/** The text that shows a data set: its size, its columns, and its examples per class and client. */
 final class DatasetSummary {
     private static final int MAX_ROWS = 40, MAX_CLASSES_PER_CLIENT = 6;
 
@@ -37,7 +37,7 @@ final class DatasetSummary {
                         counts("training", Arrays.stream(train.labels()), classes),
                         counts("test", Arrays.stream(test.labels()), classes))));
         if (!data.clients().isEmpty()) blocks.add(clients(data));
-        if (!data.notes().isEmpty()) blocks.add(warnings(data.notes()));
+        if (!data.notes().isEmpty()) blocks.add("notes() lists what the reader did");
         return String.join("\n\n", blocks);
     }
 
@@ -64,15 +64,6 @@ final class DatasetSummary {
                         column("label", names.stream()),
                         counts("training", present.apply(data.train()), names.size()),
                         counts("test", present.apply(data.test()), names.size())));
-    }
-
-    /** The notes were printed while reading, so only warnings are repeated. */
-    private static String warnings(List<String> notes) {
-        return notes.stream()
-                        .filter(note -> note.contains("warning: "))
-                        .map(note -> note + "\n")
-                        .collect(Collectors.joining())
-                + "notes() lists what the reader guessed";
     }
 
     /** Of many columns, those come first that are not plain features. */

@@ -28,9 +28,4 @@ public interface Derived extends Source {
     default String licence() {
         return source().licence();
     }
-
-    @Override
-    default Partition partition() {
-        return source().partition();
-    }
 }

@@ -49,7 +49,7 @@ public record DrawnShards(Source source, int drawn, int shards, long seed) imple
                 .flatMap(shard -> Arrays.stream(sorted, start(shard, sorted.length), start(shard + 1, sorted.length)))
                 .sorted()
                 .toArray();
-        return all.with(all.train().at(kept), all.test());
+        return all.keeping(kept, all.test());
     }
 
     private int start(int shard, int examples) {

@@ -29,7 +29,7 @@ public record Few(Source source, int examples, long seed) implements Derived {
                 "Few(source, examples, seed) needs examples <= " + all.train().size() + ", which is all of "
                         + all.name() + ", got " + examples);
         int[] drawn = Arrays.copyOf(Pools.order(all.train().size(), new SplittableRandom(seed)), examples);
-        return all.with(all.train().at(drawn), all.test());
+        return all.keeping(drawn, all.test());
     }
 
     static {

@@ -33,8 +33,8 @@ public record FirstExamples(Source source, int train, int test) implements Deriv
                 "FirstExamples(source, train, test) needs at most "
                         + all.train().size() + " and " + all.test().size() + ", which is all of " + all.name()
                         + ", got " + train + " and " + test);
-        return all.with(
-                all.train().at(IntStream.range(0, train).toArray()),
+        return all.keeping(
+                IntStream.range(0, train).toArray(),
                 all.test().at(IntStream.range(0, test).toArray()));
     }
 

@@ -7,10 +7,7 @@ import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.data.internal.tables.SourceInputs;
 import grapevine.data.internal.tables.loading.ReaderRules;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * Holds out a share of another source's training examples and tests on them, for choices that must not depend on its
@@ -37,7 +34,7 @@ public record HeldOut(Source source, double share, long seed, @Transient ReaderR
     @Override
     public Dataset change(Dataset all) {
         List<int[]> parts = positions(all);
-        return all.with(all.train().at(parts.get(1)), all.train().at(parts.get(0)))
+        return all.keeping(parts.get(1), all.train().at(parts.get(0)))
                 .splitBy(SourceInputs.byPosition("HeldOut", all.train().size(), seed, parts, null));
     }
 
@@ -49,17 +46,9 @@ public record HeldOut(Source source, double share, long seed, @Transient ReaderR
                 held != size,
                 "HeldOut(source, share, seed) needs examples that are left for training, got " + size + " in all");
         List<Integer> cuts = data.metadata().cuts();
-        if (cuts.indexOf(size) > 0) {
-            int cut = Collections.min(
-                    cuts.subList(0, cuts.indexOf(size)), Comparator.comparingInt(at -> Math.abs(size - held - at)));
-            return List.of(
-                    IntStream.range(cut, size).toArray(),
-                    IntStream.range(0, cut).toArray());
-        }
-        if (!cuts.isEmpty())
-            System.err.println(
-                    data.name()
-                            + ": warning: the validation examples are drawn at random, unlike the test rows, so their scores flatter");
+        if (rules.lenient() ? cuts.indexOf(size) > 0 : !cuts.isEmpty())
+            return (rules.lenient() ? data.metadata().with("origins", List.of()) : data.metadata())
+                    .cutOff(data.name(), size, held);
         List<int[]> parts =
                 rules.positions(size, seed, () -> from.holdOut(rules).positions(held, seed));
         Records.require(

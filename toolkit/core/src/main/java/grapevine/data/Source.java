@@ -19,10 +19,10 @@ public interface Source {
     }
 
     /**
-     * How the data are split unless the experiment says otherwise. The default splits them at random. A source whose
-     * data name their clients overrides this to return {@link ByClient}, as the readers of files do.
+     * How the data are split unless the experiment says otherwise: by {@link ByClient} if they name their clients, and
+     * otherwise at random. A source of your own is loaded to find that out, unless it overrides this method.
      */
     default Partition partition() {
-        return new Iid();
+        return DefaultPartition.of(this);
     }
 }

@@ -14,6 +14,8 @@ import grapevine.data.internal.tables.CellFormat;
 import grapevine.data.internal.tables.Dialect;
 import grapevine.data.internal.tables.MemoryTable;
 import grapevine.data.internal.tables.RowChoices;
+import grapevine.data.internal.tables.SettledDoubts;
+import grapevine.data.internal.tables.SettledDoubts.RowMatch;
 import grapevine.data.internal.tables.TableOptions;
 import grapevine.data.internal.tables.loading.ReaderRules;
 import java.util.Arrays;
@@ -30,7 +32,7 @@ import tech.tablesaw.api.Table;
  * <p>A saved run does not contain the table: make the experiment again and call {@code experiment.resume(path)}.
  *
  * @param table a copy of the rows
- * @param label the name of the column of labels
+ * @param label the name of the column of labels; null if there is none
  * @param seed of the split into training and test rows
  * @param words columns of words, even if they look like numbers or missing values
  * @param leaveOut columns that are not used
@@ -53,6 +55,9 @@ import tech.tablesaw.api.Table;
  * @param splitBy the column that marks training and test rows, or null
  * @param select the only columns that may be features; empty: all
  * @param scaleBySite whether each site's numbers are standardised by its own training rows
+ * @param asWritten columns whose cells mean what they say, however odd they look
+ * @param dropRows rows that are left out
+ * @param holdOutRandom whether the test rows are drawn one by one, even if rows belong to people or follow each other in time
  * @param rules set by Grapevine when it opens a stored run whose data it would now read otherwise
  */
 public record TableSource(
@@ -80,14 +85,15 @@ public record TableSource(
         @Added String splitBy,
         @Added("[]") List<String> select,
         @Added("false") boolean scaleBySite,
+        @Added("[]") List<String> asWritten,
+        @Added("[]") List<RowMatch> dropRows,
+        @Added("false") boolean holdOutRandom,
         @Transient ReaderRules rules)
         implements Source {
 
     public TableSource {
         rules = ReaderRules.orUsual(rules);
-        Records.require(
-                table != null && label != null,
-                "TableSource(table, label) needs a table and the name of a column, got " + table + " and " + label);
+        TableSources.given("TableSource(table)", table);
         words = TableSources.names("words", words);
         leaveOut = TableSources.names("leaveOut", leaveOut);
         keep = TableSources.names("keep", keep);
@@ -101,7 +107,9 @@ public record TableSource(
         rescale = edits.rescalings();
         holdOutLatest = TableSources.names("holdOutLatest", holdOutLatest);
         RowChoices rows = TableSources.rows(holdOutLatest, holdOutLastRows, holdOutGroups, window, splitBy);
-        rows.check(label, test != null);
+        rows.check(label, test != null, holdOutRandom);
+        asWritten = TableSources.names("asWritten", asWritten);
+        dropRows = List.copyOf(dropRows);
     }
 
     /** Split with a seed. */
@@ -112,6 +120,11 @@ public record TableSource(
     /** Split with seed 0. */
     public TableSource(Table table, String label) {
         this(table, label, 0);
+    }
+
+    /** Rows without labels, for a trained model to predict. */
+    public TableSource(Table table) {
+        this(table, null, 0);
     }
 
     /** Experiments print a source by this constructor. */
@@ -139,6 +152,9 @@ public record TableSource(
                 null,
                 null,
                 null,
+                List.of(),
+                false,
+                List.of(),
                 List.of(),
                 false,
                 null);
@@ -174,7 +190,7 @@ public record TableSource(
         return Records.with(this, "scaleBySite", own);
     }
 
-    /** Uses these columns as features, even if they look like row numbers or ids, or name the clients. */
+    /** Uses these columns as features, even if they look like row numbers or ids, repeat the label, or name the clients. */
     public TableSource keep(String... columns) {
         return Records.with(this, "keep", TableSources.and(keep, columns));
     }
@@ -256,9 +272,32 @@ public record TableSource(
                         rescale, new Rescaling(column, factor, offset, TableSources.and(List.of(), clients))));
     }
 
-    /** Leaves out rows without a label, and test rows with a label that the training rows lack. A note has their number. */
+    /** Leaves out rows without a label. A note has their number. */
     public TableSource dropUnlabelled(boolean drop) {
         return Records.with(this, "dropUnlabelled", drop);
+    }
+
+    /** Leaves out the rows that have this cell in a column, such as {@code dropRows("region", "Total")}. A note has their lines. */
+    public TableSource dropRows(String column, String cell) {
+        return Records.with(this, "dropRows", TableSources.plus(dropRows, new RowMatch(column, cell)));
+    }
+
+    /**
+     * Says that the cells of these columns mean what they say, where the reader would refuse them as doubtful: -999 is a
+     * measurement, or one site really has other categories or far larger numbers.
+     */
+    public TableSource asWritten(String... columns) {
+        return Records.with(this, "asWritten", TableSources.and(asWritten, columns));
+    }
+
+    /**
+     * Tests on a random fifth of the rows, even if several rows belong to one person or neighbours in time are alike. The
+     * scores then hold for further rows of the same people and the same period, and not for new ones.
+     *
+     * @throws IllegalArgumentException together with another choice of test rows, or a {@link Window}
+     */
+    public TableSource holdOutRandom(boolean random) {
+        return Records.with(this, "holdOutRandom", random);
     }
 
     /**
@@ -312,6 +351,9 @@ public record TableSource(
      */
     @Override
     public Dataset load() {
+        Records.require(
+                label != null,
+                "training on " + table + " needs a column of labels, got none; use new TableSource(table, label)");
         TableOptions options = new TableOptions(
                 label,
                 seed,
@@ -329,21 +371,21 @@ public record TableSource(
                 false,
                 select,
                 scaleBySite,
-                rules.lenient());
+                new SettledDoubts(asWritten, dropRows, holdOutRandom, rules.lenient()));
         return Memory.recall(
                 table,
                 Arrays.asList(options, test, rules),
-                () -> Notes.print(TableSources.read(
+                () -> TableSources.read(
                         inputs -> inputs.of("TableSource", inputs.contents()),
                         options,
                         Dialect.AUTO,
                         rules,
-                        reader -> reader.read(table, test))));
+                        reader -> reader.read(table, test)));
     }
 
     @Override
     public Partition partition() {
-        return clients != null ? new ByClient() : Source.super.partition();
+        return clients != null ? new ByClient() : new Iid();
     }
 
     static {

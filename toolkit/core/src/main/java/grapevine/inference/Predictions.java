@@ -4,6 +4,7 @@ import static grapevine.core.Records.require;
 
 import grapevine.base.internal.files.FileNames;
 import grapevine.charts.Tables;
+import grapevine.data.internal.tables.loading.NewRows;
 import grapevine.inference.internal.OutputEncoding;
 import grapevine.inference.internal.OutputEncoding.Kind;
 import java.nio.file.Path;
@@ -34,11 +35,26 @@ public final class Predictions {
     /** The row of the input, from 0, at which each window ends; empty for other models. */
     private final int[] ends;
 
-    Predictions(OutputEncoding encoding, List<float[]> outputs, List<String> files) {
-        this(encoding, outputs, files, new int[0]);
+    /** What limits the predictions, and these with all else that the reader did. */
+    private final List<String> limits, notes;
+
+    Predictions(OutputEncoding encoding, List<float[]> outputs, List<String> files, List<String> limits) {
+        this(encoding, outputs, files, new int[0], limits, limits);
     }
 
-    Predictions(OutputEncoding encoding, List<float[]> outputs, List<String> files, int[] ends) {
+    Predictions(OutputEncoding encoding, List<float[]> outputs, NewRows rows) {
+        this(encoding, outputs, List.of(), rows.ends, rows.report.limits(), rows.report.notes());
+    }
+
+    private Predictions(
+            OutputEncoding encoding,
+            List<float[]> outputs,
+            List<String> files,
+            int[] ends,
+            List<String> limits,
+            List<String> notes) {
+        this.limits = List.copyOf(limits);
+        this.notes = List.copyOf(notes);
         this.ends = ends;
         this.encoding = encoding;
         this.outputs = outputs;
@@ -59,6 +75,11 @@ public final class Predictions {
     /** The name of each image below the folder that was given; empty for other inputs. */
     public List<String> files() {
         return files;
+    }
+
+    /** What the reader did, a line each, and which inputs lie far outside those of the training data. */
+    public List<String> notes() {
+        return notes;
     }
 
     /**
@@ -198,11 +219,12 @@ public final class Predictions {
                 call + " needs a model that predicts " + needed + ", got one for " + encoding + "; call " + remedy);
     }
 
-    /** The first and last rows of {@link #table()}. */
+    /** The first and last rows of {@link #table()}, and any inputs that the model has never seen the like of. */
     @Override
     public String toString() {
-        return encoding.kind() == Kind.PIXELS
+        String rows = encoding.kind() == Kind.PIXELS
                 ? "probabilities of " + size() + " x " + encoding
                 : table().print(SHOWN_ROWS);
+        return limits.isEmpty() ? rows : rows + "\n" + String.join("\n", limits);
     }
 }

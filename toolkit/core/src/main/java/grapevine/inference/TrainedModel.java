@@ -7,7 +7,12 @@ import ai.djl.nn.Block;
 import grapevine.base.internal.UserNotes;
 import grapevine.base.internal.files.FileNames;
 import grapevine.charts.internal.card.Cards;
+import grapevine.data.Csv;
 import grapevine.data.Samples;
+import grapevine.data.TableSource;
+import grapevine.data.internal.tables.CellEdits;
+import grapevine.data.internal.tables.CellFormat;
+import grapevine.data.internal.tables.Dialect;
 import grapevine.data.internal.tables.loading.NewRows;
 import grapevine.inference.internal.AdapterFolder;
 import grapevine.inference.internal.InputEncoding;
@@ -46,8 +51,9 @@ import tech.tablesaw.api.Table;
  *
  * <p>It is immutable, stays the same when its run continues or is closed, and need not be closed itself.
  *
- * <p>It knows the range of its training inputs. It warns if a tenth of the new values lie beyond that range by more
- * than its width, if one lies beyond it by ten widths, or if most of ten or more values lie outside it. If your own
+ * <p>It knows the range of its training inputs. Predictions say if a tenth of the new values lie beyond that range by more
+ * than its width, if one lies beyond it by ten widths, or if most of ten or more values lie outside it. A table is refused
+ * if it seems to have another unit, other words for the same categories, or a code for gaps. If your own
  * {@code Derived} source changes the features, the model cannot repeat that change, and takes only {@code Samples}.
  *
  * <p>Five named models, trained for 50 rounds on MNIST, gave logits within 1e-6 of PyTorch 2.7.1 for 100 test digits.
@@ -62,7 +68,7 @@ public final class TrainedModel {
 
     private final Predictor predictor;
     private final InputEncoding input;
-    private volatile boolean warned, orderChecked;
+    private volatile boolean orderChecked;
 
     /** For the toolkit's own use; call {@code run.model()} or {@link #load(Path)}. */
     public TrainedModel(Predictor predictor) {
@@ -118,11 +124,14 @@ public final class TrainedModel {
      */
     public Predictions predict(Path file) {
         require(file != null, "predict(file) needs a file, got null");
-        if (input.table() != null && Files.isRegularFile(file)) return predictRows(NewRows.of(input.table(), file));
+        if (input.table() != null && Files.isRegularFile(file)) return predict(new Csv(file));
         List<float[]> outputs = new ArrayList<>();
-        List<String> images =
-                InputFiles.read(input, file, features -> Collections.addAll(outputs, predictor.outputs(features)));
-        return new Predictions(predictor.description().output(), outputs, images);
+        List<String> limits = new ArrayList<>();
+        List<String> images = InputFiles.read(input, file, features -> {
+            Collections.addAll(outputs, predictor.outputs(features));
+            limits.addAll(input.limits(features));
+        });
+        return new Predictions(predictor.description().output(), outputs, images, limits);
     }
 
     /**
@@ -140,14 +149,55 @@ public final class TrainedModel {
      */
     public Predictions predict(Table table) {
         require(table != null, "predict(table) needs a table, got null");
-        return predictRows(input.read(table));
+        return predict(new TableSource(table));
+    }
+
+    /**
+     * Predicts each row of a file that needs options of its own, such as {@code new Csv("new.csv").rescale("mass", 0.001)}.
+     * Those for the format, for corrections and for missing values apply, and then the corrections of the training rows.
+     *
+     * @throws IllegalArgumentException if a column is missing or a value cannot be read
+     */
+    public Predictions predict(Csv file) {
+        require(
+                file != null && Files.isRegularFile(file.file()),
+                "predict(file) needs a file, got " + (file == null ? null : "none at " + file.file()));
+        return predictRows(input.rows("predict(file)")
+                .with(
+                        new CellFormat(file.decimal(), file.dayFirst(), file.missing()),
+                        new CellEdits(file.replace(), file.missingIn(), file.rescale()),
+                        file.asWritten(),
+                        file.dropRows(),
+                        file.fillMissing())
+                .read(
+                        file.file(),
+                        new Dialect(
+                                file.separator(),
+                                file.charset(),
+                                file.header(),
+                                file.skipLines(),
+                                file.columns(),
+                                false,
+                                file.quotes(),
+                                file.sheet())));
+    }
+
+    /** As {@link #predict(Csv)}, for a table in memory: {@code predict(new TableSource(table).asWritten("mass"))}. */
+    public Predictions predict(TableSource table) {
+        require(table != null, "predict(table) needs a table, got null");
+        return predictRows(input.rows("predict(table)")
+                .with(
+                        new CellFormat(table.decimal(), table.dayFirst(), table.missing()),
+                        new CellEdits(table.replace(), table.missingIn(), table.rescale()),
+                        table.asWritten(),
+                        table.dropRows(),
+                        table.fillMissing())
+                .read(table.table()));
     }
 
     private Predictions predictRows(NewRows rows) {
-        float[] features = input.scale(rows.features);
-        input.warnIfFar(features);
         return new Predictions(
-                predictor.description().output(), List.of(predictor.outputs(features)), List.of(), rows.ends);
+                predictor.description().output(), List.of(predictor.outputs(input.scale(rows.features))), rows);
     }
 
     /**
@@ -157,7 +207,7 @@ public final class TrainedModel {
      */
     public Predictions predict(Map<String, ?> row) {
         require(row != null, "predict(row) needs values by column name, got null");
-        return predictEncoded(warnOnce(input.encode(List.of(row))));
+        return predictRows(input.read(List.of(row)));
     }
 
     /**
@@ -168,7 +218,7 @@ public final class TrainedModel {
      */
     public Predictions predict(double[]... examples) {
         require(examples != null, "predict(examples) needs numbers, got null");
-        return predictEncoded(warnOnce(encodeNumbers(examples)));
+        return predictEncoded(encodeNumbers(examples));
     }
 
     /** A model that was written for channels last invites numbers in that order, which cannot be told from the other. */
@@ -246,14 +296,12 @@ public final class TrainedModel {
         return predictor.generate(prompt, tokens, new TokenSampler(temperature, seed));
     }
 
-    /** Single examples are often predicted in a loop. */
-    private float[] warnOnce(float[] features) {
-        if (!warned) warned = input.warnIfFar(features);
-        return features;
-    }
-
     private Predictions predictEncoded(float[] features) {
-        return new Predictions(predictor.description().output(), List.of(predictor.outputs(features)), List.of());
+        return new Predictions(
+                predictor.description().output(),
+                List.of(predictor.outputs(features)),
+                List.of(),
+                input.limits(features));
     }
 
     /**

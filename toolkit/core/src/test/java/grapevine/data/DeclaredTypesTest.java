@@ -14,7 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import grapevine.data.internal.tables.loading.NewRows;
+import grapevine.data.internal.tables.loading.ReadRows;
 import grapevine.internal.migration.OldReaders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -213,7 +213,7 @@ class DeclaredTypesTest {
                 .read()
                 .metadata()
                 .encoding();
-        float encoded = NewRows.of(encoding, book("h:mm", 1.25).file()).features[0];
+        float encoded = ReadRows.of(encoding, book("h:mm", 1.25).file()).features[0];
         assertEquals(1.25, encoding.columns().get(0).scaling().restore(encoded), 1e-6);
     }
 
@@ -249,7 +249,7 @@ class DeclaredTypesTest {
             Dataset data = csv.test(millis).read();
             assertArrayEquals(data.train().features(), data.test().features());
             assertArrayEquals(
-                    data.train().features(), NewRows.of(data.metadata().encoding(), millis).features);
+                    data.train().features(), ReadRows.of(data.metadata().encoding(), millis).features);
         }
         Dataset earlier = OldReaders.undeclared(nanos.test(nanos.file())).load();
         assertEquals(
@@ -257,7 +257,7 @@ class DeclaredTypesTest {
                 earlier.metadata().encoding().columns().get(0).scaling().mean(),
                 1e6);
         assertArrayEquals(
-                earlier.train().features(), NewRows.of(earlier.metadata().encoding(), nanos.file()).features);
+                earlier.train().features(), ReadRows.of(earlier.metadata().encoding(), nanos.file()).features);
     }
 
     @Test

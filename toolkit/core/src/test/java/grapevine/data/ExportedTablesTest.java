@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.data.internal.tables.TableEncoding;
-import grapevine.data.internal.tables.loading.NewRows;
+import grapevine.data.internal.tables.loading.ReadRows;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -145,9 +145,9 @@ class ExportedTablesTest {
         ByteArrayOutputStream told = new ByteArrayOutputStream();
         System.setErr(new PrintStream(told, true, StandardCharsets.UTF_8));
         try {
-            NewRows.of(encoding, csv("a,b\n1,2\n3,4\n,\n\n").file());
+            ReadRows.of(encoding, csv("a,b\n1,2\n3,4\n,\n\n").file());
             assertEquals(0, told.size());
-            NewRows.of(encoding, csv("a,b\n1,2\n,\n3,4\n").file());
+            ReadRows.of(encoding, csv("a,b\n1,2\n,\n3,4\n").file());
         } finally {
             System.setErr(before);
         }

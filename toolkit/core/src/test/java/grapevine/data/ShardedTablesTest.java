@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import grapevine.data.internal.tables.loading.NewRows;
+import grapevine.data.internal.tables.loading.ReadRows;
 import grapevine.internal.migration.OldReaders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -282,6 +282,6 @@ class ShardedTablesTest {
         var encoding = files("site=a/0.csv", "site=b/0.csv").read().metadata().encoding();
         assertArrayEquals(
                 new float[] {0, 1},
-                Arrays.copyOfRange(NewRows.of(encoding, folder.resolve("site=b/0.csv")).features, 1, 3));
+                Arrays.copyOfRange(ReadRows.of(encoding, folder.resolve("site=b/0.csv")).features, 1, 3));
     }
 }

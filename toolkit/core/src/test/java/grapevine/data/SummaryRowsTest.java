@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import grapevine.data.internal.tables.loading.NewRows;
+import grapevine.data.internal.tables.loading.ReadRows;
 import grapevine.fixtures.StandardError;
 import grapevine.internal.migration.OldReaders;
 import java.io.IOException;
@@ -86,7 +86,7 @@ class SummaryRowsTest {
         assertEquals(List.of(List.of(), List.of()), List.of(about(sites), about(tested)));
         assertEquals(
                 1 + 2 * copies,
-                NewRows.labelled(tested.metadata().encoding(), west, tested.classes(), false, false, false)
+                ReadRows.labelled(tested.metadata().encoding(), west, tested.classes(), false, false, false)
                         .labels
                         .length);
         assertEquals(
@@ -275,7 +275,7 @@ class SummaryRowsTest {
         assertEquals(examples, data.test().size());
         assertEquals(
                 examples,
-                NewRows.labelled(data.metadata().encoding(), other, List.of(), false, false, false).labels.length);
+                ReadRows.labelled(data.metadata().encoding(), other, List.of(), false, false, false).labels.length);
     }
 
     @Test
@@ -311,7 +311,8 @@ class SummaryRowsTest {
         Dataset data = csv(HEAD + EAST + WEST).test(other).read();
         assertEquals(12, data.test().size());
         List<String> told = StandardError.linesOf(() -> assertEquals(
-                13, NewRows.labelled(data.metadata().encoding(), other, List.of(), false, false, false).labels.length));
+                13,
+                ReadRows.labelled(data.metadata().encoding(), other, List.of(), false, false, false).labels.length));
         assertTrue(told.toString().contains("what looks like a summary in line 8"), told.toString());
     }
 

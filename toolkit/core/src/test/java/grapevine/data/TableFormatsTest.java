@@ -15,7 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.Gson;
 import grapevine.data.internal.tables.loading.NamedColumns;
-import grapevine.data.internal.tables.loading.NewRows;
+import grapevine.data.internal.tables.loading.ReadRows;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -81,7 +81,7 @@ class TableFormatsTest {
         Path renamed = Files.copy(written(name).file(), folder.resolve("renamed.csv"));
         assertSameData(csv, new Csv(renamed, "label"));
         var encoding = csv.read().metadata().encoding();
-        assertArrayEquals(NewRows.of(encoding, csv.file()).features, NewRows.of(encoding, renamed).features);
+        assertArrayEquals(ReadRows.of(encoding, csv.file()).features, ReadRows.of(encoding, renamed).features);
         assertEquals(
                 csv.test(csv.file()).read().checksum(), csv.test(renamed).read().checksum());
         assertEquals(

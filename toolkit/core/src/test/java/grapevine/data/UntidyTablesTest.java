@@ -12,9 +12,10 @@ import grapevine.data.internal.tables.CellFormat;
 import grapevine.data.internal.tables.Dialect;
 import grapevine.data.internal.tables.RowChoices;
 import grapevine.data.internal.tables.Scaling;
+import grapevine.data.internal.tables.SettledDoubts;
 import grapevine.data.internal.tables.TableEncoding;
 import grapevine.data.internal.tables.TableOptions;
-import grapevine.data.internal.tables.loading.NewRows;
+import grapevine.data.internal.tables.loading.ReadRows;
 import grapevine.data.internal.tables.loading.ReaderRules;
 import grapevine.data.internal.tables.loading.SiteFiles;
 import grapevine.data.internal.tables.loading.TableReader;
@@ -213,18 +214,18 @@ class UntidyTablesTest {
         TableEncoding encoding = csv.test(csv.file()).load().metadata().encoding();
         float[] expected = {0.625f, 0, 1, -1.5f, 0, 0};
         Path file = csv("soil,other,x\nSand,,2.125\npeat,,0\n").file();
-        assertArrayEquals(expected, NewRows.of(encoding, file).features);
+        assertArrayEquals(expected, ReadRows.of(encoding, file).features);
         assertArrayEquals(
                 expected,
-                NewRows.of(encoding, csv("x;soil\n2,125 g;sand\n0;peat\n").file()).features);
-        assertArrayEquals(expected, NewRows.of(encoding, Table.read().csv(file.toFile())).features);
+                ReadRows.of(encoding, csv("x;soil\n2,125 g;sand\n0;peat\n").file()).features);
+        assertArrayEquals(expected, ReadRows.of(encoding, Table.read().csv(file.toFile())).features);
         assertArrayEquals(
                 expected,
-                NewRows.of(encoding, List.of(Map.of("x", 2.125, "soil", "sand"), Map.of("x", 0, "soil", "peat")))
+                ReadRows.of(encoding, List.of(Map.of("x", 2.125, "soil", "sand"), Map.of("x", 0, "soil", "peat")))
                         .features);
         assertEquals(
                 "the input needs the column soil, got [x]",
-                assertThrows(IllegalArgumentException.class, () -> NewRows.of(encoding, List.of(Map.of("x", 1))))
+                assertThrows(IllegalArgumentException.class, () -> ReadRows.of(encoding, List.of(Map.of("x", 1))))
                         .getMessage());
         assertEquals(
                 "t.csv line 2 needs a label of the training rows in label, got c; correct it, or call dropUnlabelled(true) to leave out this row",
@@ -236,7 +237,7 @@ class UntidyTablesTest {
         for (String name : List.of("index-pandas", "units", "words-case", "large-numbers", "na-is-a-word")) {
             Csv csv = OldReaders.plain(CsvCasesTest.csv(name).fillMissing(true));
             Samples train = csv.load().train();
-            float[] all = NewRows.of(csv.load().metadata().encoding(), csv.file()).features;
+            float[] all = ReadRows.of(csv.load().metadata().encoding(), csv.file()).features;
             assertTrue(
                     distinctRows(all, train.width()).containsAll(distinctRows(train.features(), train.width())), name);
         }
@@ -279,7 +280,7 @@ class UntidyTablesTest {
                 false,
                 List.of(),
                 false,
-                false);
+                SettledDoubts.NONE);
         TableReader reader = new TableReader(options, Dialect.AUTO, ReaderRules.USUAL, 1 << 20);
         return assertThrows(
                         IllegalArgumentException.class,

@@ -13,7 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.data.internal.tables.loading.NamedColumns;
-import grapevine.data.internal.tables.loading.NewRows;
+import grapevine.data.internal.tables.loading.ReadRows;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -48,7 +48,7 @@ class WorkbookTest {
         List<String> classes = data.numeric() ? List.of() : data.classes();
         assertEquals(
                 "the values of merged cells",
-                NewRows.labelled(data.metadata().encoding(), harvest.file(), classes, true, false, false)
+                ReadRows.labelled(data.metadata().encoding(), harvest.file(), classes, true, false, false)
                         .dependences
                         .get(0)
                         .what());

@@ -1,5 +1,6 @@
 package grapevine.pretrained;
 
+import grapevine.data.Partition;
 import static grapevine.core.Records.require;
 
 import grapevine.core.Records;
@@ -114,6 +115,9 @@ public record Features(Source source, PretrainedModel model, int imageSize, bool
     public Dataset change(Dataset all) {
         return source instanceof TextSource written ? ofTexts(written.texts()) : ofImages(all);
     }
+
+@Override
+public Partition partition() { return source.partition(); }
 
     private Dataset ofTexts(Texts texts) {
         FeatureCache train = cache(texts.name() + " (training)", Inputs.texts(texts.trainTexts()));

@@ -2,7 +2,6 @@ package grapevine.inference.internal;
 
 import static grapevine.core.Records.require;
 
-import grapevine.base.internal.UserNotes;
 import grapevine.base.internal.stored.Added;
 import grapevine.base.internal.stored.Persistent;
 import grapevine.core.Quoted;
@@ -10,6 +9,8 @@ import grapevine.data.Dataset;
 import grapevine.data.Derived;
 import grapevine.data.LibSvm;
 import grapevine.data.Source;
+import grapevine.data.internal.tables.CellEdits;
+import grapevine.data.internal.tables.CellFormat;
 import grapevine.data.internal.tables.ColumnEncoding;
 import grapevine.data.internal.tables.FeatureRanges;
 import grapevine.data.internal.tables.Metadata;
@@ -24,7 +25,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import tech.tablesaw.api.Table;
 
 /**
  * How new examples become features, exactly as the training examples did.
@@ -145,23 +145,26 @@ public record InputEncoding(
         return shape.stream().reduce(1, Math::multiplyExact);
     }
 
-    /** The rows of a table, encoded but not yet {@link #scale scaled}. */
-    public NewRows read(Table rows) {
-        return NewRows.of(namedColumns("predict(table)"), rows);
+    /** The reader of new rows, which are then encoded but not yet {@link #scale scaled}. */
+    public NewRows.Reader rows(String call) {
+        return new NewRows.Reader(namedColumns(call), ranges == null ? Map.of() : ranges.byColumn(table, scales));
     }
 
-    /** Prints a warning for each feature that lies far outside those of the training data, and tells whether any does. */
-    public boolean warnIfFar(float[] features) {
-        if (ranges == null) return false;
-        List<String> warnings = table == null ? ranges.warnings(features) : ranges.warnings(features, table, scales);
-        warnings.forEach(UserNotes::print);
-        return !warnings.isEmpty();
+    /** A line if features without names lie far outside those of the training data. */
+    public List<String> limits(float[] features) {
+        return ranges == null || table != null ? List.of() : ranges.limits(features);
     }
 
-    /** The features of rows with values by column name. */
-    public float[] encode(List<? extends Map<String, ?>> rows) {
-        TableEncoding columns = namedColumns("predict(row)");
-        return scale(rows.isEmpty() ? new float[0] : NewRows.of(columns, rows).features);
+    /** Rows with values by column name. Numbers that are typed into a call are in the model's units, so none is doubted. */
+    public NewRows read(List<? extends Map<String, ?>> rows) {
+        NewRows.Reader reader = rows("predict(row)");
+        return reader.with(
+                        CellFormat.AUTO,
+                        CellEdits.NONE,
+                        List.copyOf(reader.ranges().keySet()),
+                        List.of(),
+                        false)
+                .read(rows);
     }
 
     /** The features of examples given as numbers. */
@@ -172,7 +175,7 @@ public record InputEncoding(
             if (example == null || example.length != length)
                 throw new IllegalArgumentException("predict(examples) needs " + length + " numbers per example, got "
                         + (example == null ? null : example.length) + "; the model takes " + this);
-        if (table != null) return encode(byName(examples));
+        if (table != null) return scale(examples.length == 0 ? new float[0] : read(byName(examples)).features);
         float[] features = new float[Math.multiplyExact(examples.length, length)];
         for (int k = 0; k < features.length; k++) features[k] = (float) examples[k / length][k % length];
         return scale(features);

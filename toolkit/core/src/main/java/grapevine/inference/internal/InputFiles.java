@@ -2,20 +2,18 @@ package grapevine.inference.internal;
 
 import static grapevine.core.Records.require;
 
-import grapevine.base.internal.UserNotes;
 import grapevine.data.internal.formats.ImageFolderReader;
 import grapevine.data.internal.formats.LibSvmFile;
 import grapevine.data.internal.formats.NpzFile;
 import grapevine.data.internal.images.ImageEncoding;
 import grapevine.data.internal.io.Reading;
-import grapevine.data.internal.tables.loading.NewRows;
+import grapevine.data.internal.tables.Dialect;
 import grapevine.inference.internal.InputEncoding.Kind;
 import java.io.File;
 import java.nio.FloatBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -42,14 +40,12 @@ public final class InputFiles {
         boolean numpy = NUMPY.matcher(file.toString()).find();
         if (input.shape().size() == 3 && !numpy) return images(input, file, use);
         require(!Files.isDirectory(file), "predict(file) needs a file with " + input + ", got the folder " + file);
-        float[] features = input.scale(features(input, file, numpy));
-        input.warnIfFar(features);
-        use.accept(features);
+        use.accept(input.scale(features(input, file, numpy)));
         return List.of();
     }
 
     private static float[] features(InputEncoding input, Path file, boolean numpy) {
-        if (input.kind() == Kind.TABLE) return NewRows.of(input.table(), file).features;
+        if (input.kind() == Kind.TABLE) return input.rows("predict(file)").read(file, Dialect.AUTO).features;
         if (numpy) return NpzFile.features(file, input.shape(), input.kind() == Kind.IMAGE);
         if (input.kind() == Kind.LIBSVM) return LibSvmFile.read(file).dense(input.width(), input.firstIndex());
         return numbers(file, input.width());
@@ -80,9 +76,8 @@ public final class InputFiles {
         List<String> pandasHeader =
                 IntStream.range(0, width).mapToObj(Integer::toString).toList();
         List<float[]> rows = new ArrayList<>();
-        BitSet filled = new BitSet();
+
         Reading.lines(file, (line, text) -> {
-            filled.set(line);
             List<String> cells = List.of(SEPARATOR.split(text.strip(), -1));
             if (cells.size() != width)
                 throw Reading.bad(
@@ -93,18 +88,13 @@ public final class InputFiles {
             boolean header = line == 1
                     && ((width > 2 && cells.equals(pandasHeader))
                             || cells.stream().allMatch(cell -> Float.isNaN(Reading.parse(cell))));
-            if (header) {
-                UserNotes.print(file.getFileName() + ": skipped line 1 as a header; features are taken in their order");
-                return;
-            }
+            if (header) return;
             float[] row = new float[width];
             for (int c = 0; c < width; c++) row[c] = Reading.number(file, line, "column " + (c + 1), cells.get(c));
             rows.add(row);
         });
         require(!rows.isEmpty(), file.getFileName() + " needs at least 1 row, got none");
-        int empty = filled.nextClearBit(filled.nextSetBit(0));
-        if (empty < filled.length())
-            UserNotes.print(file.getFileName() + ": warning: empty rows get no prediction, the first in line " + empty);
+
         return joined(rows, width);
     }
 

@@ -60,13 +60,12 @@ public record SiteExamples(Dataset data, String summary, List<String> notCovered
                 "data(file) needs a plan for the rows of a table, got one for " + input
                         + "; in a cell, data(source) takes other examples");
         String name = String.valueOf(file.getFileName());
-        NewRows rows = rows(model, file, privacy, rules.totalsByName());
+        NewRows rows = rows(model, file, privacy, rules);
         List<String> notCovered = new ArrayList<>();
         for (RowDependence dependence : rows.dependences) notCovered.add(notCovered(name, dependence, privacy));
         Samples all = samples(model, rows);
         Parts parts;
-        if (test != null)
-            parts = new Parts(all, samples(model, rows(model, test, Privacy.NONE, rules.totalsByName())), false);
+        if (test != null) parts = new Parts(all, samples(model, rows(model, test, Privacy.NONE, rules)), false);
         else {
             require(all.size() >= LEAST_ROWS, name + " needs at least " + LEAST_ROWS + " rows, got " + all.size());
             parts = privacy == Privacy.ENFORCED ? Parts.byContent(name, all, seed) : Parts.byPosition(all, seed, rules);
@@ -158,20 +157,16 @@ public record SiteExamples(Dataset data, String summary, List<String> notCovered
                 : model.output().classes();
     }
 
-    private static NewRows rows(ModelDescription model, Path file, Privacy privacy, boolean totalsByName) {
+    private static NewRows rows(ModelDescription model, Path file, Privacy privacy, ReaderRules rules) {
         require(Files.isRegularFile(file), "data(file) needs a file, got " + file);
-        return NewRows.labelled(
-                model.input().table(),
-                file,
-                classes(model),
-                privacy != Privacy.NONE,
-                privacy == Privacy.ENFORCED,
-                totalsByName);
+        return model.input()
+                .rows("data(file)")
+                .labelled(file, classes(model), privacy != Privacy.NONE, privacy == Privacy.ENFORCED, rules);
     }
 
     private static Samples samples(ModelDescription model, NewRows rows) {
         float[] features = model.input().scale(rows.features);
-        model.input().warnIfFar(features);
+
         if (!classes(model).isEmpty())
             return new Samples(
                     features,

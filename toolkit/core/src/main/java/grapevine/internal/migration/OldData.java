@@ -26,7 +26,8 @@ import java.util.stream.Stream;
  * With today's, its weights might not fit, or it would be tested on its training rows.
  */
 public final class OldData {
-    static final ReaderRules UP_TO_0_7 = splitBy(ReaderRules.USUAL, OldSplit.EQUAL_ROWS_TOGETHER),
+    static final ReaderRules UP_TO_0_8 = Records.with(ReaderRules.USUAL, "lenient", true),
+            UP_TO_0_7 = splitBy(UP_TO_0_8, OldSplit.EQUAL_ROWS_TOGETHER),
             UP_TO_0_5 = Records.with(UP_TO_0_7, "totalsByName", true),
             UP_TO_0_4 = Records.with(UP_TO_0_5, "undeclared", true);
 
@@ -69,7 +70,7 @@ public final class OldData {
     public static <T> T ofSite(
             boolean splitByPosition, String stored, Function<ReaderRules, T> read, Function<T, String> checksum) {
         if (!splitByPosition)
-            for (ReaderRules rules : List.of(ReaderRules.USUAL, UP_TO_0_7))
+            for (ReaderRules rules : List.of(UP_TO_0_8, UP_TO_0_7))
                 try {
                     T site = read.apply(rules);
                     if (checksum.apply(site).equals(stored)) return site;
@@ -85,6 +86,7 @@ public final class OldData {
                 quoted = with(setup, OldData::quoted),
                 both = with(unpaired, OldData::quoted);
         return Stream.of(
+                read(setup, UP_TO_0_8),
                 read(setup, UP_TO_0_7),
                 read(with(setup, OldData::roundedUp), UP_TO_0_7),
                 read(setup, UP_TO_0_5),
@@ -99,8 +101,8 @@ public final class OldData {
                 plain(setup, OldSplit.EQUAL_ROWS_TOGETHER),
                 plain(setup, OldSplit.ROW_BY_ROW),
                 read(setup, splitBy(UP_TO_0_5, null)),
-                read(setup, UP_TO_0_7, ReaderRules.USUAL),
-                read(setup, UP_TO_0_4, ReaderRules.USUAL));
+                read(setup, UP_TO_0_7, UP_TO_0_8),
+                read(setup, UP_TO_0_4, UP_TO_0_8));
     }
 
     private static ReaderRules splitBy(ReaderRules rules, OldSplit split) {
@@ -131,7 +133,7 @@ public final class OldData {
                 source -> source instanceof LibSvm svm && svm.target() == Target.AUTO
                         ? svm.target(Target.CLASSES)
                         : source);
-        return read(classes, Records.with(splitBy(ReaderRules.USUAL, split), "reader", new CsvFile(split)));
+        return read(classes, Records.with(splitBy(UP_TO_0_8, split), "reader", new CsvFile(split)));
     }
 
     /** Release 0.3 accepted a model that ends in a sigmoid where logits are needed. */

@@ -19,7 +19,7 @@ public final class DataIdentity {
 
     /** The metadata that only describe the examples, or that the checksum covers. */
     private static final List<String> DESCRIPTIVE =
-            List.of("clients", "notes", "featureScales", "firstIndex", "encoding", "columns", "pretrained", "findings");
+            List.of("clients", "notes", "featureScales", "firstIndex", "encoding", "columns", "pretrained", "origins");
 
     private DataIdentity() {}
 

@@ -92,7 +92,7 @@ public final class RunInputs {
     private static ReaderRules rules(Source source, List<SourceInputs> left) {
         boolean next =
                 !left.isEmpty() && left.get(0).source().equals(source.getClass().getSimpleName());
-        return Records.with(ReaderRules.USUAL, "saved", next ? left.remove(0) : null);
+        return Records.with(Records.with(ReaderRules.USUAL, "lenient", true), "saved", next ? left.remove(0) : null);
     }
 
     private static JsonElement packed(long[] rows) {

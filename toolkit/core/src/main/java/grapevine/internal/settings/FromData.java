@@ -278,11 +278,13 @@ public record FromData(
     @Override
     public String checksum() {
         Dataset dataset = source().load();
-        // The checksum also tells apart the two ways in which such data can give their validation rows.
+        // The checksum also tells apart the ways in which such data can give their validation rows.
         boolean redrawn = validation > 0
                 && rules.split() == null
                 && holdOut(dataset.train()).hasManyEqualExamples();
-        return dataset.checksum() + partition.checksum() + (redrawn ? "1" : "");
+        return dataset.checksum()
+                + partition.checksum()
+                + (validation > 0 && validatesByBlocks(dataset) ? "2" : redrawn ? "1" : "");
     }
 
     @Override
@@ -433,7 +435,21 @@ public record FromData(
 
     /** The positions of the validation examples. They do not depend on how the others are dealt. */
     private BitSet validated(RandomStreams streams) {
-        return drawn("validation(share)", validation, new BitSet(), streams);
+        if (validation == 0 || !validatesByBlocks(dataset(streams)))
+            return drawn("validation(share)", validation, new BitSet(), streams);
+        Dataset data = dataset(streams);
+        int size = data.train().size();
+        return dealtOf(
+                "validation(share)",
+                data.metadata()
+                        .cutOff(data.name(), size, Shares.ceil(validation, size))
+                        .get(0),
+                size);
+    }
+
+    /** Whether the validation examples are whole groups or the latest rows, since the test rows are. */
+    private boolean validatesByBlocks(Dataset data) {
+        return !rules.lenient() && !data.metadata().cuts().isEmpty();
     }
 
     /** The positions of the public examples, none of which is a validation example. */
@@ -451,13 +467,19 @@ public record FromData(
                 taken.isEmpty() || most < free.length,
                 call + " needs to leave training examples, got " + share + " beside validation(" + validation + ")");
         long seed = streams.of("validation").nextLong();
-        BitSet held = new BitSet(size), dealt = new BitSet(size);
+
         int[] drawn = Memory.recall(
                 train.features(), List.of(HoldOut.class, train.labels(), most, seed, taken, rules), () -> holdOut(
                                 taken.isEmpty() ? train : train.at(free))
                         .positions(most, seed)
                         .get(0));
-        Arrays.stream(drawn).forEach(k -> held.set(free[k]));
+        return dealtOf(call, Arrays.stream(drawn).map(k -> free[k]).toArray(), size);
+    }
+
+    /** Those of these positions that the partition gives to a client. */
+    private BitSet dealtOf(String call, int[] positions, int size) {
+        BitSet held = new BitSet(size), dealt = new BitSet(size);
+        Arrays.stream(positions).forEach(held::set);
         Arrays.stream(partition.pooled(size)).forEach(dealt::set);
         held.and(dealt);
         require(!held.isEmpty(), call + " needs examples that it can hold out, got none of " + size);

@@ -3,6 +3,7 @@ package grapevine.internal.settings;
 import grapevine.base.internal.stored.Persistent;
 import grapevine.data.ByClient;
 import grapevine.data.Dataset;
+import grapevine.data.Iid;
 import grapevine.data.Partition;
 import grapevine.data.Source;
 import grapevine.data.internal.coupling.Coupling;
@@ -22,7 +23,7 @@ public record Given(Dataset load) implements Source {
 
     @Override
     public Partition partition() {
-        return load.clients().isEmpty() ? Source.super.partition() : new ByClient();
+        return load.clients().isEmpty() ? new Iid() : new ByClient();
     }
 
     static {

@@ -9,11 +9,9 @@ import grapevine.channel.internal.Intervals;
 import grapevine.core.LocalOptimizer;
 import grapevine.core.Records;
 import grapevine.core.internal.NeedsLocalSteps;
-import grapevine.core.internal.Overrides;
 import grapevine.core.internal.messages.SendsNothing;
 import grapevine.data.Dataset;
 import grapevine.data.Derived;
-import grapevine.data.Iid;
 import grapevine.data.IndexPartition;
 import grapevine.data.Source;
 import grapevine.data.internal.coupling.Coupling;
@@ -95,7 +93,7 @@ public final class OptionWarnings {
         ArrayCallNotes.of(setup).forEach(notes::add);
         untestedSites(setup).ifPresent(notes::add);
         shuffledIndices(setup).ifPresent(notes::add);
-        ignoredClients(setup).ifPresent(notes::add);
+
         rawPhotos(setup).ifPresent(notes::add);
         return new Findings(warnings, notes);
     }
@@ -170,34 +168,12 @@ public final class OptionWarnings {
                                 + " rows of the file; Npz.write(source.load(), file) exports them in that order.");
     }
 
-    /** The default partition cannot follow the data of a user's source, since it is chosen before they are loaded. */
-    private static Optional<String> ignoredClients(Setup setup) {
-        if (setup.centralized() || !(setup.learning() instanceof FromData from)) return Optional.empty();
-        if (!(from.partition() instanceof Iid && from.data().partition() instanceof Iid)) return Optional.empty();
-        Dataset data = from.source().forSeed(setup.seed()).load();
-        if (data.clients().size() < 2) return Optional.empty();
-        Source origin = from.data().forSeed(setup.seed());
-        while (origin instanceof Derived derived
-                && !choosesPartition(origin)
-                && !derived.source().load().clients().isEmpty()) origin = derived.source();
-        if (choosesPartition(origin)) return Optional.empty();
-        return Optional.of(data.name() + " names " + data.clients().size()
-                + " clients, but its examples are split at random. To keep these clients, let the method partition() of "
-                + origin.getClass().getSimpleName() + " return new ByClient(); new Iid() there ends this note.");
-    }
-
-    private static boolean choosesPartition(Source source) {
-        return Overrides.has(source, source instanceof Derived ? Derived.class : Source.class, "partition");
-    }
-
-    /** The sites that own scores leave out, unless the reader of the data has named them. */
+    /** The sites that own scores leave out. */
     private static Optional<String> untestedSites(Setup setup) {
         if (!(setup.learning() instanceof FromData from)
                 || !setup.observation().metric().contains(new OwnTestScores())) return Optional.empty();
         Dataset data = from.source().forSeed(setup.seed()).load();
-        return UntestedSites.note(data.clients(), data.test().subjects())
-                .filter(note -> !data.notes().contains(note))
-                .map(note -> data.name() + ": " + note);
+        return UntestedSites.note(data.clients(), data.test().subjects()).map(note -> data.name() + ": " + note);
     }
 
     /** Recorded times often count from 1970. */

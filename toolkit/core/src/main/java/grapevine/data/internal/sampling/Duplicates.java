@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  *
  * <p>Texts and image files that are equal are always one record. Up to four rows that are far more frequent than all
  * others are taken for different cases. For {@code validation}, {@code HeldOut}, the tuning of sweeps and peers without
- * {@code DpSgd}, all equal examples stay together if n examples have at most sqrt(n) equal pairs. A warning says if
+ * {@code DpSgd}, all equal examples stay together if n examples have at most sqrt(n) equal pairs. A note says if
  * there are ten copies of a record on average.
  */
 public final class Duplicates {

@@ -105,20 +105,18 @@ public final class RandomSplit {
         double squares =
                 Arrays.stream(sizes).mapToDouble(size -> (double) size * size).sum();
         double rows = records.length;
-        if (!warnOfFew(records, remedy, notes) && squares / rows >= UNEVEN * rows / Duplicates.count(records))
-            notes.accept("warning: rows that occur up to "
-                    + Arrays.stream(sizes).max().orElseThrow()
-                    + " times are taken for copies, and stay on one side of the split, so the test rows may be unlike the others;"
-                    + " remove the copies, or " + remedy);
+        if (!noteFew(records, notes) && squares / rows >= UNEVEN * rows / Duplicates.count(records))
+            notes.accept("rows that occur up to " + Arrays.stream(sizes).max().orElseThrow()
+                    + " times are taken for copies, and stay on one side of the split; to choose other test rows, "
+                    + remedy);
     }
 
-    /** Warns if most rows are copies, and tells whether they are. */
-    private static boolean warnOfFew(int[] records, String remedy, Consumer<String> notes) {
+    /** Notes if most rows are copies, and tells whether they are. */
+    private static boolean noteFew(int[] records, Consumer<String> notes) {
         long different = Duplicates.count(records);
         if (MANY_COPIES * different > records.length) return false;
-        notes.accept("warning: only " + different + " of " + records.length
-                + " rows differ in their features, and copies stay on one side of the split, so scores may mislead; "
-                + remedy);
+        notes.accept("only " + different + " of " + records.length
+                + " rows differ in their features, and copies stay on one side of the split");
         return true;
     }
 

@@ -45,37 +45,42 @@ public final class CategoryMismatch {
     }
 
     /**
-     * The difference and its remedy in a line, or null.
+     * Refuses a column whose sites differ in this way.
      *
      * @param features those that can show two labels to be one; empty unless the column has the labels
      */
-    public static String find(TypedColumn column, Sites sites, List<TypedColumn> features) {
+    public static void doubt(TypedColumn column, Sites sites, List<TypedColumn> features, Report report) {
         TypedColumn categories = column.isWords() ? column : column.asWords(MAX_CODES);
-        if (sites.count() == 0 || categories == null || categories.encoding.width() > MAX_WORDS) return null;
-        return new CategoryMismatch(categories, sites, features).find();
+        if (sites.count() > 0 && categories != null && categories.encoding.width() <= MAX_WORDS)
+            new CategoryMismatch(categories, sites, features).doubt(report);
     }
 
     /** Goes from the largest group to the smallest, and adds the words of each that merely differs to the usual ones. */
-    private String find() {
+    private void doubt(Report report) {
         List<Group> groups = groups();
-        if (groups.size() < 2) return null;
+        if (groups.size() < 2) return;
         Group first = groups.get(0),
                 usual = new Group((BitSet) first.words.clone(), new ArrayList<>(first.sites), first.counts.clone());
-        List<String> odd = new ArrayList<>(), calls = new ArrayList<>();
+        List<Group> odd = new ArrayList<>();
+        List<String> calls = new ArrayList<>();
         for (Group group : groups.subList(1, groups.size())) {
             List<String> remedy = remedy(group, usual);
             if (remedy.isEmpty()) {
                 usual.words.or(group.words);
                 usual.sites.addAll(group.sites);
                 Arrays.setAll(usual.counts, k -> usual.counts[k] + group.counts[k]);
-            } else odd.add(described(group));
+            } else odd.add(group);
             calls.addAll(remedy);
         }
-        if (odd.isEmpty()) return null;
-        return Cells.shown(name) + " has " + described(usual) + ", but "
-                + String.join(" and ", odd.subList(0, Math.min(3, odd.size()))) + "; if they mean the same, "
-                + (guessedOrder ? "check which code is which, and " : "") + "call "
-                + calls.stream().distinct().collect(Collectors.joining("."));
+        if (odd.isEmpty()) return;
+        report.doubt(
+                name,
+                sites.place(odd.get(0).sites) + " needs the categories of other sites in " + Cells.shown(name) + ", "
+                        + described(usual) + ", got "
+                        + odd.stream().limit(3).map(this::described).collect(Collectors.joining(" and "))
+                        + (guessedOrder ? "; check which code is which" : ""),
+                calls.stream().distinct().collect(Collectors.joining(".")),
+                "they mean the same");
     }
 
     private List<Group> groups() {

@@ -4,6 +4,7 @@ import grapevine.base.internal.stored.Persistent;
 import grapevine.core.Records;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The user's corrections to cells, which {@code CellEditor} makes before the types of the columns are decided. */
@@ -89,6 +90,15 @@ public record CellEdits(List<Replacement> replacements, List<GapMark> gaps, List
         return Stream.<List<? extends Edit>>of(replacements, gaps, rescalings)
                 .<Edit>flatMap(List::stream)
                 .toList();
+    }
+
+    /** Those that are not among the others. */
+    public CellEdits without(CellEdits others) {
+        Predicate<Edit> own = Predicate.not(others.all()::contains);
+        return new CellEdits(
+                replacements.stream().filter(own).toList(),
+                gaps.stream().filter(own).toList(),
+                rescalings.stream().filter(own).toList());
     }
 
     /** The columns that are corrected. */

@@ -35,7 +35,7 @@ public record CellFormat(String decimal, Boolean dayFirst, List<String> missing)
         missing = List.copyOf(missing);
     }
 
-    boolean isMissingWord(String text, boolean literal) {
+    public boolean isMissingWord(String text, boolean literal) {
         return missing.contains(text) || (literal ? text.isEmpty() : MISSING.contains(text.toLowerCase(Locale.ROOT)));
     }
 

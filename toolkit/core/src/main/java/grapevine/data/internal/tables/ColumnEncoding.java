@@ -144,15 +144,16 @@ public record ColumnEncoding(
         if (type == Type.WORDS) return positions(new WordColumn(List.of(text), format, literal));
         ParsedColumn parsed =
                 type == Type.DATE ? ParsedColumn.dates(text, format, this) : ParsedColumn.numbers(text, format, this);
-        if (!parsed.times.isEmpty() && parsed.times.cardinality() < parsed.valid)
-            report.note("warning: {} has both dates and times without a date, which count as 1 January 1970", name);
-        if (parsed.unclearTime(parsed.fullTimes()) >= 0)
-            report.note("warning: {} has times with and without seconds; 18:30 counts as 18.5 hours", name);
-        if (text.duration != null)
-            report.note(
-                    "warning: read {} in " + text.duration.name().toLowerCase(Locale.ROOT)
-                            + "; the unit of the training rows is unknown",
-                    name);
+        if (type == Type.DATE)
+            new NumericColumn(type, List.of(parsed)).mixedScales().ifPresent(report::doubt);
+        else parsed.requireUnit(unit, "the training rows", report);
+        if (text.duration != null && parsed.valid > 0)
+            report.doubt(
+                    name,
+                    text.finding(parsed.firstBare, "the unit of the training rows") + " "
+                            + text.duration.name().toLowerCase(Locale.ROOT),
+                    "rescale(" + Cells.literal(name) + ", factor)",
+                    "that is another unit");
         boolean bare = parsed.bare == parsed.valid;
         if (bare && !unit.isEmpty() && (!text.typed || unit.equals("%")))
             report.note("read {} in " + unit + ", like the training rows", name);
@@ -162,9 +163,11 @@ public record ColumnEncoding(
                 && scaling.mean() > 1
                 && parsed.valid > 0
                 && Arrays.stream(parsed.values).noneMatch(value -> Math.abs(value) > 1))
-            report.note(
-                    "warning: the numbers in {} are at most 1, but count as per cent like the training rows; if 0.4 means 40%, multiply them by 100 or give the file itself",
-                    name);
+            report.doubt(
+                    name,
+                    text.finding(parsed.firstBare, "per cent like the training rows") + " and no number above 1",
+                    "rescale(" + Cells.literal(name) + ", 100)",
+                    "0.4 means 40%");
         parsed.report(report, type.needed, bare ? "" : unit, "write it as in the training rows");
         return parsed.values;
     }

@@ -25,7 +25,7 @@ public record ColumnTypes(String table, TableOptions options, Report report) {
     TypedColumn feature(List<TextColumn> parts, NumericColumn numbers) {
         String name = parts.get(0).name();
         boolean codes = Declared.of(parts) == Declared.TEXT && hasBareNumbers(numbers) && !asksForNumbers(name);
-        if (numbers.isValid() && !codes) return numeric(numbers);
+        if (numbers.isValid() && !codes) return withLeadingZeros(parts).orElseGet(() -> numeric(numbers));
         NumericColumn dates = NumericColumn.dates(parts, options.format());
         Optional<String> unread = options.earlier() ? Optional.empty() : dates.unreadTime();
         if (unread.isPresent()) {
@@ -54,6 +54,26 @@ public record ColumnTypes(String table, TableOptions options, Report report) {
                     report.problem(part.text.problem(part.firstBare, "only words", wordsOrLeaveOut(name)));
         if (words.encoding().literal()) Declared.noteKept(parts, words, report);
         return words(words.merged(report), false);
+    }
+
+    /** Codes such as the postcode 01067 are categories if they repeat, and doubtful otherwise. */
+    private Optional<TypedColumn> withLeadingZeros(List<TextColumn> parts) {
+        TextColumn first = parts.get(0);
+        int row = first.firstCode();
+        if (row < 0 || options.settled().trusts(first.name()) || asksForNumbers(first.name())) return Optional.empty();
+        WordColumn codes = new WordColumn(parts, options.format(), false);
+        if (codes.words().size() > MAX_WORDS || hardlyRepeat(codes)) {
+            report.doubt(
+                    first.name(),
+                    first.finding(row, "a quantity") + ", which looks like a code",
+                    Cells.call(
+                            codes.words().size() > MAX_WORDS_ASKED_FOR || hardlyRepeat(codes) ? "leaveOut" : "words",
+                            first.name()),
+                    "it is one");
+            return Optional.empty();
+        }
+        report.note("read {} as words, since its numbers begin with 0; asWritten(columns) overrules", first.name());
+        return Optional.of(words(codes.merged(report), false));
     }
 
     /** A quantity with a unit, such as 5 g, can only be written as text. */
@@ -118,8 +138,8 @@ public record ColumnTypes(String table, TableOptions options, Report report) {
                                 ? ", or missing(marks) if it marks a gap"
                                 : ""));
         if (!options.fillMissing()) column.reportMissing(report, "a value", cell -> fillOrLeaveOut(name));
-        if (!encoding.unit().isEmpty())
-            report.note("read {} as numbers in " + encoding.unit() + "; words(columns) overrules", name);
+        if (!column.unit().isEmpty())
+            report.note("read {} as numbers in " + column.unit() + "; words(columns) overrules", name);
         if (column.type() == ColumnEncoding.Type.NUMBER
                 && encoding.unit().isEmpty()
                 && column.parts().stream().anyMatch(part -> part.valid > 0 && part.text.declared != Declared.NOTHING)
@@ -128,7 +148,7 @@ public record ColumnTypes(String table, TableOptions options, Report report) {
         if (!options.earlier()) column.mixedScales().ifPresent(report::problem);
         if (column.type() == ColumnEncoding.Type.DATE)
             report.note("read {} as dates or times, one number each; words(columns) overrules", name);
-        else if (column.isValid()) ColumnWarnings.leadingZeros(column.parts().get(0).text, report);
+        column.doubt(report);
         if (encoding.single()) for (int i = 0; i < values.length; i++) values[i] = (float) values[i];
         return new TypedColumn(encoding, values);
     }
@@ -194,6 +214,7 @@ public record ColumnTypes(String table, TableOptions options, Report report) {
         if (guessed) report.note("read " + name + " as a number to predict; target(Target.CLASSES) overrules");
         if (guessed || Boolean.TRUE.equals(options.numeric())) {
             numbers.report(report, "correct it, or call target(Target.CLASSES)");
+            numbers.doubt(report);
             if (!options.dropUnlabelled())
                 numbers.reportMissing(report, "a number to predict", cell -> drop(parts, false));
             return new TypedColumn(numbers.encoding(false), numbers.values());
@@ -202,7 +223,7 @@ public record ColumnTypes(String table, TableOptions options, Report report) {
         boolean texts = declared && Declared.of(parts) != Declared.CATEGORIES;
         if (texts) Declared.noteKept(parts, classes, report);
         if ((!literal || texts) && classes.words().size() <= Labels.MAX_CLASSES)
-            ColumnWarnings.similarWords(name, classes.words(), report);
+            Spellings.doubt(parts, classes, true, report);
         UnaryOperator<String> remedy = cell -> drop(parts, literal)
                 + (cell.isEmpty() || literal ? "" : ", or " + Cells.call("words", name) + " if it is one");
         if (options.dropUnlabelled())
@@ -228,8 +249,7 @@ public record ColumnTypes(String table, TableOptions options, Report report) {
                     + (numbers.valid() > 0 ? "; target(Target.NUMBER) overrules" : ""));
         List<String> single = classes.singletons();
         if (!single.isEmpty() && classes.known() >= MIN_IDS * count)
-            report.note("warning: only one row has the label " + Cells.listed(single)
-                    + "; correct it if it is a typing error");
+            report.note("only one row has the label " + Cells.listed(single));
         return new TypedColumn(classes);
     }
 
@@ -263,7 +283,7 @@ public record ColumnTypes(String table, TableOptions options, Report report) {
         WordColumn clients = new WordColumn(parts, options.format(), literal).merged(report);
         if (literal && !askedForWords) Declared.noteKept(parts, clients, report);
         clients.reportMissing(report, "a client", ifUnnamed(name));
-        if (!literal) ColumnWarnings.similarWords(name, clients.words(), report);
+        if (!literal) Spellings.doubt(parts, clients, false, report);
         if (clients.words().size() < WordColumn.MAX_COUNTED) clients.sort(NaturalOrder.comparator());
         else
             report.problem(table + " needs fewer than " + WordColumn.MAX_COUNTED + " clients in " + name + ", got "

@@ -39,6 +39,11 @@ public final class DateParser {
         }
     }
 
+    /** Whether the text is a date or a time, in either order of day and month. */
+    public static boolean isDate(String text) {
+        return !Double.isNaN(parse(text, true)) || !Double.isNaN(parse(text, false));
+    }
+
     /** Whether the text names a month or a quarter, such as 2021-01, Jan 2021 or 2021 Q1. */
     static boolean isMonth(String text) {
         return MONTH.matcher(text).matches();

@@ -28,7 +28,7 @@ public enum Declared {
     CATEGORIES;
 
     /** What all files say that have a value in the column. */
-    static Declared of(List<TextColumn> parts) {
+    public static Declared of(List<TextColumn> parts) {
         return parts.stream()
                 .filter(part -> part.characters() > 0)
                 .map(part -> part.declared)

@@ -2,13 +2,14 @@ package grapevine.data.internal.tables;
 
 import it.unimi.dsi.fastutil.doubles.Double2IntMap;
 import it.unimi.dsi.fastutil.doubles.Double2IntOpenHashMap;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Warns of numbers that probably stand for a missing value, such as -999, or 0 in every row of one site. */
+/** Refuses numbers that probably stand for a missing value, such as -999, or 0 in every row of one site. */
 final class GapCodes {
 
     private static final int MIN_ROWS = 10, MAX_CODES = 3, MIN_OTHERS = 10, KEPT = 16;
@@ -20,8 +21,14 @@ final class GapCodes {
     /** A code, and the sites that have it in nearly all rows, if only that shows it. */
     private record Found(TypedColumn column, double value, List<Integer> sites) {}
 
-    /** Checks all columns, since {@code missing(mark)} is a remedy only if no other column has that number. */
-    static void warn(List<TypedColumn> columns, Sites sites, Report report) {
+    /** Whether a number is one of the usual codes, such as -999 or 9999. */
+    static boolean isCommon(double value) {
+        return NINES.matcher(BigDecimal.valueOf(value).stripTrailingZeros().toPlainString())
+                .matches();
+    }
+
+    /** Checks all columns together, the label last, since a code in one makes it likely in the others. */
+    static void doubt(List<TypedColumn> columns, Sites sites, Report report) {
         List<TypedColumn> numbers =
                 columns.stream().filter(TypedColumn::isNumbers).toList();
         List<Found> all = new ArrayList<>();
@@ -43,18 +50,22 @@ final class GapCodes {
                 if (isOnlyNegative(code, column, all)) all.add(new Found(column, code, List.of()));
         for (Found found : all) {
             String name = found.column.encoding.name(), mark = found.column.text(found.value);
-            if (!found.sites.isEmpty())
-                report.note("warning: " + Cells.shown(name) + " is " + mark + " in nearly all rows of "
-                        + sites.listed(found.sites) + ", far from its values elsewhere; call "
-                        + Cells.call("missingIn", name, mark) + " if it marks a gap");
-            else
-                report.note(
-                        "warning: " + mark + " is far from the other numbers in {}; call "
-                                + (occursElsewhere(found, all, columns)
-                                        ? Cells.call("missingIn", name, mark)
-                                        : Cells.call("missing", mark))
-                                + " if it marks a gap",
-                        name);
+            int row = (found.sites.isEmpty() ? IntStream.range(0, found.column.values.length) : sites.rows(found.sites))
+                    .filter(at -> found.column.values[at] == found.value)
+                    .findFirst()
+                    .orElseThrow();
+            report.doubt(
+                    name,
+                    sites.place(row) + " needs a measurement in " + Cells.shown(name) + ", got " + mark
+                            + (found.sites.isEmpty()
+                                    ? ", which is far from the other numbers"
+                                    : " as in nearly all rows of " + sites.listed(found.sites)
+                                            + ", far from the numbers elsewhere"),
+                    Cells.call("missingIn", name, mark)
+                            + (found.column == columns.get(columns.size() - 1)
+                                    ? ".dropUnlabelled(true)"
+                                    : ".fillMissing(true)"),
+                    "it marks a gap");
         }
     }
 
@@ -64,16 +75,6 @@ final class GapCodes {
                 && code < -1
                 && Arrays.stream(column.values).anyMatch(value -> value == code)
                 && Arrays.stream(column.values).noneMatch(value -> value != code && value < code / 2);
-    }
-
-    private static boolean occursElsewhere(Found found, List<Found> all, List<TypedColumn> columns) {
-        return found.value == 0
-                || columns.stream()
-                        .filter(column ->
-                                all.stream().noneMatch(other -> other.column == column && other.value == found.value))
-                        .anyMatch(column -> column.isWords()
-                                ? column.encoding.words().contains(found.column.text(found.value))
-                                : Arrays.stream(column.values).anyMatch(value -> value == found.value));
     }
 
     /** An extreme value that fills some sites, while the column varies at others and stays well away from it. */
@@ -143,7 +144,7 @@ final class GapCodes {
             return gap > 3 * step || counts.get(last) > 3 * usualCount(codes);
         }
 
-        /** Nines always are. Other numbers must repeat, and look like a code or be much more frequent than the rest. */
+        /** Nines always are. Other numbers must repeat, and look like a code or be a 0 that is much more frequent than the rest. */
         private boolean isLikeCode(int k, int codes) {
             String text = column.text(sign * values[k]);
             int count = counts.get(values[k]);
@@ -151,7 +152,7 @@ final class GapCodes {
             if (CODE.matcher(text).matches())
                 return size >= codes + (values[k] < -1 ? 2 : Sites.MIN_ROWS)
                         && (count > 1 || (codes > 1 && text.matches("-?(\\d)\\1+\\d")));
-            return size >= codes + MIN_OTHERS && count > 2 * usualCount(codes);
+            return values[k] == 0 && size >= codes + MIN_OTHERS && count > 2 * usualCount(codes);
         }
 
         private double usualCount(int codes) {

@@ -1,7 +1,6 @@
 package grapevine.data.internal.tables;
 
 import java.util.Arrays;
-import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +10,7 @@ import org.apache.commons.math3.stat.regression.SimpleRegression;
 
 /** Finds columns that give the label away: row numbers, since tables are often sorted by class, and copies of it. */
 final class LabelLeaks {
-    private static final int MIN_ROWS = 10;
+    private static final int MIN_ROWS = 10, FEW_CLASSES = 20;
     private static final Pattern ID =
             Pattern.compile("(?i:(.*[ _.-])?id|id[ _.-].*|index|idx|level_0|row[ _.]?(names?|num(ber)?|no)?|#|n[or]\\.?"
                     + "|(patient|subject|participant|user|customer|sample|record|case|passenger)[ _.]?(id|n[or]\\.?|num(ber)?))"
@@ -53,11 +52,14 @@ final class LabelLeaks {
                 : null;
     }
 
-    /** Whether its integers tell the position in the file, or did before the rows were shuffled. */
-    static boolean isCounter(NumericColumn numbers) {
-        return numbers.valid() >= MIN_ROWS
+    /** Whether its integers count the rows, with few gaps, and each class is one run of rows. */
+    static boolean countsSortedRows(NumericColumn numbers, TypedColumn label) {
+        double[] values = numbers.values();
+        return numbers.valid() >= MIN_ROWS * label.encoding.width()
+                && Math.abs(values[values.length - 1] - values[0]) < 2 * values.length
+                && label.isSorted()
                 && areIntegers(numbers)
-                && (isMonotonic(numbers, 1) || isMonotonic(numbers, -1) || areConsecutive(numbers.values()));
+                && (isMonotonic(numbers, 1) || isMonotonic(numbers, -1));
     }
 
     private static boolean isMonotonic(NumericColumn numbers, int sign) {
@@ -65,12 +67,7 @@ final class LabelLeaks {
                 .allMatch(i -> sign * part.values[i] > sign * part.values[i - 1]));
     }
 
-    private static boolean areConsecutive(double[] values) {
-        DoubleSummaryStatistics range = Arrays.stream(values).summaryStatistics();
-        return range.getMax() - range.getMin() == values.length - 1 && distinct(values) == values.length;
-    }
-
-    static boolean canBeIds(NumericColumn numbers) {
+    private static boolean canBeIds(NumericColumn numbers) {
         return areIntegers(numbers) && Arrays.stream(numbers.values()).allMatch(id -> id >= 0);
     }
 
@@ -98,6 +95,7 @@ final class LabelLeaks {
         if (label.values.length < MIN_ROWS) return false;
         if (!label.isWords()) return !column.isWords() && Math.abs(correlation(column.values, label.values)) > 0.9999;
         int classes = label.encoding.width(), rows = label.values.length;
+        if (classes > FEW_CLASSES) return false; // any property of a place or a person would fix its name
         Map<Double, int[]> counts = new HashMap<>();
         int[] all = new int[classes];
         for (int i = 0; i < rows; i++) {

@@ -5,8 +5,12 @@ import grapevine.base.internal.stored.Persistent;
 import grapevine.base.internal.stored.Transient;
 import grapevine.core.Records;
 import grapevine.data.internal.labels.LabelSpace;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -14,7 +18,7 @@ import java.util.stream.Stream;
  * What a reader knows about a data set beyond its numbers.
  *
  * @param clients the names of the subjects 0, 1, ...; empty if the data name no clients
- * @param notes the reader's guesses and warnings, a line each
+ * @param notes what the reader did, a line each
  * @param targetScale how numeric targets were standardised
  * @param featureScales how each feature was scaled after it was read and encoded; empty if none was
  * @param firstIndex the index of the first feature in a LIBSVM file, 0 or 1
@@ -23,7 +27,7 @@ import java.util.stream.Stream;
  * @param pretrained if a pretrained model computed the features, a checksum of it and its inputs; otherwise null
  * @param cuts if the test rows are the latest or whole groups, the numbers of training examples after which the rest
  *     are such rows too, and last the number of all; otherwise empty
- * @param findings further notes, from checks of a table. Jobs leave them out, so that a new check renames no answer
+ * @param origins if there are cuts and some training examples were chosen since, the position that each had; otherwise empty
  * @param labelSpace null unless the targets are several labels per example, or a class per token
  * @param inputs of each source that has split the examples, the innermost first
  */
@@ -38,7 +42,7 @@ public record Metadata(
         List<ColumnSummary> columns,
         @Added String pretrained,
         @Added("[]") List<Integer> cuts,
-        @Added("[]") List<String> findings,
+        @Added("[]") List<Integer> origins,
         @Added LabelSpace labelSpace,
         @Transient List<SourceInputs> inputs) {
     /** Nothing is known. */
@@ -59,7 +63,7 @@ public record Metadata(
     public Metadata {
         clients = List.copyOf(clients);
         columns = List.copyOf(columns);
-        findings = List.copyOf(findings);
+        origins = List.copyOf(origins);
         cuts = List.copyOf(cuts);
         inputs = inputs == null ? List.of() : List.copyOf(inputs);
         notes = List.copyOf(notes);
@@ -76,6 +80,44 @@ public record Metadata(
     /** Records that a further source has split the examples. */
     public Metadata splitBy(SourceInputs source) {
         return with("inputs", Stream.concat(inputs.stream(), Stream.of(source)).toList());
+    }
+
+    /** Records that only the training examples at these positions remain, in this order. */
+    public Metadata keeping(int[] positions) {
+        return cuts.isEmpty()
+                ? this
+                : with(
+                        "origins",
+                        Arrays.stream(positions).mapToObj(this::origin).toList());
+    }
+
+    private int origin(int position) {
+        return origins.isEmpty() ? position : origins.get(position);
+    }
+
+    /**
+     * The positions of about {@code held} training examples that are whole groups or the latest, like the test rows, and
+     * those of the others. It needs {@link #cuts}.
+     *
+     * @param size the number of training examples
+     */
+    public List<int[]> cutOff(String name, int size, int held) {
+        int[] sorted = IntStream.range(0, origins.isEmpty() ? size : origins.size())
+                .map(this::origin)
+                .sorted()
+                .toArray();
+        IntUnaryOperator before = cut -> Math.abs(Arrays.binarySearch(sorted, cut - 1) + 1);
+        Optional<Integer> best = cuts.stream()
+                .filter(cut -> cut > sorted[0] && cut <= sorted[sorted.length - 1])
+                .min(Comparator.comparingInt(cut -> Math.abs(size - held - before.applyAsInt(cut))));
+        Records.require(
+                best.isPresent() && (origins.isEmpty() ? cuts.contains(size) : origins.size() == size),
+                "validation examples of " + name
+                        + " need to be whole groups or the latest rows, like its test rows, got training examples"
+                        + " that cannot be divided so; take more of the table's rows, or call holdOutRandom(true) on it");
+        return List.of(
+                IntStream.range(0, size).filter(k -> origin(k) >= best.get()).toArray(),
+                IntStream.range(0, size).filter(k -> origin(k) < best.get()).toArray());
     }
 
     /** A copy with another value of one component. */

@@ -37,7 +37,7 @@ public record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) 
         return parts.stream().mapToInt(part -> part.valid).sum();
     }
 
-    int invalid() {
+    public int invalid() {
         return parts.stream().mapToInt(part -> part.invalid).sum();
     }
 
@@ -46,7 +46,7 @@ public record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) 
         return parts.stream().mapToInt(part -> part.bare).sum();
     }
 
-    boolean isMostlyValid() {
+    public boolean isMostlyValid() {
         return valid() > 0 && valid() >= invalid();
     }
 
@@ -55,12 +55,47 @@ public record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) 
         return valid() > 0 && invalid() == 0 && parts.stream().allMatch(part -> part.firstOtherUnit < 0);
     }
 
-    String unit() {
+    public String unit() {
         return parts.stream()
                 .map(part -> part.unit)
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse("");
+    }
+
+    /** The first unit that a file gives the column below its header. */
+    private String statedUnit() {
+        return parts.stream()
+                .map(part -> part.text.unit)
+                .filter(unit -> !unit.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Refuses totals, and files that give different units. */
+    void doubt(Report report) {
+        if (type != ColumnEncoding.Type.NUMBER) return;
+        parts.forEach(part -> part.doubtSums(report));
+        requireOneUnit(report);
+    }
+
+    /** Refuses files that give the column different units below their headers. */
+    public void requireOneUnit(Report report) {
+        parts.forEach(part -> part.requireUnit(statedUnit(), "the other files", report));
+    }
+
+    /** Whether a cell has a decimal mark, such as 1.0. */
+    public boolean hasDecimals() {
+        return parts.stream().anyMatch(part -> part.fractions);
+    }
+
+    /** Whether all values are times without a date. */
+    public boolean hasOnlyTimes() {
+        return parts.stream().allMatch(part -> part.times.cardinality() == part.valid);
+    }
+
+    public List<String> cells() {
+        return parts.stream().flatMap(part -> part.text.cells().stream()).toList();
     }
 
     public double[] values() {
@@ -77,7 +112,7 @@ public record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) 
     }
 
     /** The message about the first of the rarer kind, if there are both dates and times without a date. */
-    Optional<String> mixedScales() {
+    public Optional<String> mixedScales() {
         int times = parts.stream().mapToInt(part -> part.times.cardinality()).sum();
         if (times == 0) return Optional.empty();
         if (times == valid()) return unclearTime();
@@ -151,7 +186,7 @@ public record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) 
                 type,
                 List.of(),
                 false,
-                unit(),
+                unit().isEmpty() && type == ColumnEncoding.Type.NUMBER ? statedUnit() : unit(),
                 shared(part -> part.decimal),
                 shared(part -> part.dayFirst),
                 single,

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
@@ -44,6 +45,9 @@ public final class ParsedColumn {
 
     public Boolean dayFirst;
 
+    /** Whether a cell had a decimal mark. */
+    boolean fractions;
+
     /** The decimal mark that was tried. */
     public char mark = '.';
 
@@ -80,6 +84,19 @@ public final class ParsedColumn {
 
     public boolean isMostlyValid() {
         return valid > 0 && valid >= invalid;
+    }
+
+    /** Reads the invalid cells with another parser, which gives NaN for those that stay invalid. */
+    public void readInvalid(ToDoubleFunction<String> parser) {
+        int row = 0;
+        for (TextColumn.Cursor cell = text.cursor(); invalid > 0 && cell.advance(); row++) {
+            if (!invalidRows.get(row)) continue;
+            values[row] = parser.applyAsDouble(cell.text());
+            if (Double.isNaN(values[row])) continue;
+            invalidRows.clear(row);
+            invalid--;
+            count(row, Objects.requireNonNullElse(unit, ""));
+        }
     }
 
     private void count(int row, String cellUnit) {
@@ -159,6 +176,7 @@ public final class ParsedColumn {
         NumberParser parser = new NumberParser(mark);
         ParsedColumn column = new ParsedColumn(text, format, parser::parse, () -> parser.unit);
         column.mark = mark;
+        column.fractions = parser.sawDecimal;
         if (parser.sawDecimal || parser.sawThousands) column.decimal = String.valueOf(mark);
         if (format.decimal() != null) return column;
         String overrule = " in {}" + text.advice.overrules(Cells.call("decimal", mark == ',' ? "." : ","));
@@ -270,14 +288,37 @@ public final class ParsedColumn {
         else if (odd >= 0)
             report.problem(text.problem(odd, expectedUnit.isEmpty() ? needed : "the unit " + expectedUnit, remedy));
         else if (ambiguity != null) report.problem(ambiguity);
-        if (holdsSum(values.length - 1))
-            report.note("warning: the last row holds the sum of {}; remove it if it is no example", text.name());
-        else if (IntStream.range(values.length - SUMMARY_ROWS, values.length - 1)
-                .anyMatch(this::holdsSum))
-            report.note(
-                    "warning: one of the last rows holds the sum of {}; remove those that are no examples",
-                    text.name());
+
         for (String guess : guesses) report.note(guess, text.name());
+    }
+
+    /** Refuses a last row that holds the sum of those above it. */
+    void doubtSums(Report report) {
+        IntStream.range(values.length - SUMMARY_ROWS, values.length)
+                .filter(this::holdsSum)
+                .findFirst()
+                .ifPresent(row -> report.doubt(
+                        text.name(),
+                        text.finding(row, "a value") + ", which is the sum of the rows above",
+                        Cells.call("dropRows", text.name(), text.cell(row)),
+                        "the row is a total"));
+    }
+
+    /** Refuses numbers to which their file gives another unit than {@code other} has, such as the training rows. */
+    void requireUnit(String expected, String other, Report report) {
+        if (valid == 0
+                || bare < valid
+                || text.unit.isEmpty()
+                || expected.isEmpty()
+                || Cells.key(text.unit).equals(Cells.key(expected))) return;
+        String site = text.advice == Advice.ALL ? text.site.get() : "";
+        String rescale = "rescale(" + Cells.literal(text.name()) + ", factor"
+                + (site.isEmpty() ? ")" : ", " + Cells.literal(site) + ")");
+        report.doubt(text.finding(firstBare, Cells.shown(expected) + " like " + other) + " " + Cells.shown(text.unit)
+                + (site.isEmpty() && text.advice != Advice.NONE
+                        ? "; convert the numbers, or write the unit alike if it is the same"
+                        : "; call " + report.call(rescale)
+                                + " with the factor that converts it, or with 1 if the unit is the same"));
     }
 
     /** Reports an unclear decimal mark, before the numbers are written anew. */

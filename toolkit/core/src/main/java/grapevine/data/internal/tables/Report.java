@@ -6,9 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** Collects the guesses and problems of one reading, so that all are told at once. */
+/**
+ * Collects what one reading did and all reasons to refuse it, so that these are told at once. There is no third outcome:
+ * a note states a fact, and a doubt refuses.
+ */
 public final class Report {
     private static final int MAX_PROBLEMS = 50;
 
@@ -16,20 +20,65 @@ public final class Report {
     private final Map<String, Set<String>> columnNotes = new LinkedHashMap<>();
     private final Set<String> problems = new LinkedHashSet<>();
 
-    private Report findings;
+    private final Set<String> limits = new LinkedHashSet<>();
+    private final SettledDoubts settled;
+    private final UnaryOperator<String> place;
     private String remedy = "";
 
-    /** For what checks of the folder, the sites and the split have found; see {@link Metadata#findings}. */
-    public Report findings() {
-        if (findings == null) findings = new Report();
-        return findings;
+    /** A report in which no doubt is settled. */
+    public Report() {
+        this(SettledDoubts.NONE, UnaryOperator.identity());
+    }
+
+    /** A report whose messages put each option into the call that {@code place} makes of it. */
+    public Report(SettledDoubts settled, UnaryOperator<String> place) {
+        this.settled = settled;
+        this.place = place;
+    }
+
+    /** An empty report for another file of the same table. */
+    public Report beside() {
+        return new Report(settled, place);
+    }
+
+    /**
+     * Refuses a column that can be read in two ways, unless the user has said that it is meant as written.
+     *
+     * @param finding with its place, as from {@link TextColumn#finding}
+     * @param option gives the other reading
+     * @param condition under which that is right, such as "it marks a gap"
+     */
+    public void doubt(String column, String finding, String option, String condition) {
+        if (!settled.trusts(column))
+            problem(finding + "; call " + call(option) + " if " + condition + ", or else "
+                    + call(Cells.call("asWritten", column)));
+    }
+
+    /** Refuses with a message that has its own remedies, unless a stored run is read. */
+    public void doubt(String line) {
+        if (!settled.lenient()) problem(line);
+    }
+
+    /** An option as the user has to call it. */
+    public String call(String option) {
+        return place.apply(option);
+    }
+
+    /** A note that belongs beside the result, since it limits what that is worth. */
+    public void limit(String line) {
+        limits.add(line);
+        note(line);
+    }
+
+    public List<String> limits() {
+        return List.copyOf(limits);
     }
 
     public void note(String line) {
         notes.add(line);
     }
 
-    /** A guess that may hold for several columns, whose names replace the {} in one line. */
+    /** A note that may hold for several columns, whose names replace the {} in one line. */
     public void note(String line, String column) {
         notes.add(line);
         columnNotes.computeIfAbsent(line, first -> new LinkedHashSet<>()).add(column);

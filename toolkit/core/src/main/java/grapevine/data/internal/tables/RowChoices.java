@@ -36,7 +36,11 @@ public record RowChoices(
     }
 
     /** Refuses choices that contradict the others. */
-    public void check(String label, boolean hasTestRows) {
+    public void check(String label, boolean hasTestRows, boolean random) {
+        Records.require(
+                !random || !(hasTestRows || holdsOut() || hasWindows()),
+                "a table needs holdOutRandom or " + (hasTestRows ? "test(...)" : holdsOut() ? call() : "a Window")
+                        + ", got both; leave one out");
         Records.require(
                 !hasTestRows || !holdsOut(), "a table needs test(...) or " + call() + ", got both; leave one out");
         if (label == null) return;

@@ -45,11 +45,11 @@ public final class Schema {
         keep = positions(options.keep());
         int labelAt = first.find(options.label()),
                 clientsAt = options.clients() == null ? -1 : first.find(options.clients());
-        requireSameColumns();
+        requireSameColumns(tables, report);
         label = saved.map(inputs -> read(inputs.label()))
                 .orElseGet(() -> types.label(parts(labelAt), isLiteral(labelAt)));
         clients = types.clients(tables);
-        sites = new Sites(clients);
+        sites = new Sites(tables, clients);
         if (saved.isPresent()) {
             saved.get().table().columns().forEach(column -> add(read(column)));
             report.requireNoProblems();
@@ -88,15 +88,23 @@ public final class Schema {
                 name + " needs at least 2 different labels in " + options.label() + ", got " + label.encoding.words());
         Records.require(forecasts || !features.isEmpty(), name + " needs a column of features with values, got none");
         for (TypedColumn feature : features)
-            if (!keep.contains(first.find(feature.encoding.name())) && LabelLeaks.repeatsLabel(feature, label))
-                report.note("warning: " + feature.encoding.name() + " repeats the label; call "
-                        + Cells.call("leaveOut", feature.encoding.name()) + " unless new rows will have it");
-        SiteWarnings.warn(label, features, sites, options.scaleBySite(), report.findings());
+            if (features.size() > 1 && !isChosen(feature.encoding.name()) && LabelLeaks.repeatsLabel(feature, label))
+                report.doubt(name + " needs features that do not repeat the label, got "
+                        + Cells.shown(feature.encoding.name()) + "; call "
+                        + Cells.call("leaveOut", feature.encoding.name()) + ", or "
+                        + Cells.call("keep", feature.encoding.name()) + " if new rows will have it");
+        SiteMismatch.doubt(label, features, sites, options.scaleBySite(), report);
+        report.requireNoProblems();
         if (forecasts) addEarlierLabels();
     }
 
     private TypedColumn read(ColumnEncoding column) {
         return TypedColumn.read(column, tables, options.format(), report);
+    }
+
+    /** Whether the user has said that a column is a feature. */
+    private boolean isChosen(String column) {
+        return keep.contains(first.find(column)) || options.settled().trusts(column);
     }
 
     /** A forecast also reads the labels in its window. */
@@ -134,15 +142,17 @@ public final class Schema {
         return parts(c).stream().allMatch(part -> part.characters() == 0);
     }
 
-    private void requireSameColumns() {
+    /** Refuses tables that do not all have the same columns, in whatever order. */
+    public static void requireSameColumns(List<TextTable> tables, Report report) {
+        TextTable first = tables.get(0);
         for (TextTable other : tables.subList(1, tables.size())) {
-            requireColumns(first, other);
-            requireColumns(other, first);
+            requireColumns(first, other, report);
+            requireColumns(other, first, report);
         }
         report.requireNoProblems();
     }
 
-    private void requireColumns(TextTable from, TextTable in) {
+    private static void requireColumns(TextTable from, TextTable in, Report report) {
         List<String> absent = new ArrayList<>();
         for (int c = 0; c < from.names().size(); c++) {
             String name = from.names().get(c);
@@ -176,8 +186,7 @@ public final class Schema {
     private void explainBySites(List<TextColumn> parts, NumericColumn numbers) {
         if (numbers.valid() == 0) return;
         TypedColumn asWords = new TypedColumn(new WordColumn(parts, options.format(), false).merged(new Report()));
-        String mismatch = CategoryMismatch.find(asWords, sites, List.of());
-        if (mismatch != null) report.problem(mismatch);
+        CategoryMismatch.doubt(asWords, sites, List.of(), report);
     }
 
     private boolean leaveOutIndex(int c, List<TextColumn> parts, NumericColumn numbers) {
@@ -190,9 +199,10 @@ public final class Schema {
             report.note("left out " + name + ": " + index + "; "
                     + Cells.call(numbers.isValid() ? "keep" : "words", name) + " overrules");
             describe(c, "left out: " + index);
-        } else if ((idName && LabelLeaks.canBeIds(numbers)) || LabelLeaks.isCounter(numbers))
-            report.note("warning: " + name + " looks like an id or a counter, but is a feature; call "
-                    + Cells.call("leaveOut", name) + " or " + Cells.call("keep", name));
+        } else if (!isChosen(name) && !KeyColumns.TIME.test(name) && LabelLeaks.countsSortedRows(numbers, label))
+            report.doubt(this.name + " is sorted by its labels, so it needs features that do not count its rows, got "
+                    + Cells.shown(name) + "; call " + Cells.call("leaveOut", name) + ", or " + Cells.call("keep", name)
+                    + " if it is a measurement");
         return index != null;
     }
 

@@ -25,7 +25,8 @@ import java.util.stream.Stream;
  * @param labels if no row may decide whether another is read, the cells that may be an example's label; otherwise null
  * @param categories those that other files have, so that a row called "average" is no mean by its name alone
  * @param only the columns to store unless they are left out; empty: all
- * @param lenient whether what is doubtful is read as it is written, as a stored run may need
+ * @param settled what the user has decided about doubtful rows
+ * @param predicted whether each row gets an answer, so that an empty one between others is a row too
  */
 public record Selection(
         String label,
@@ -40,7 +41,13 @@ public record Selection(
         Predicate<String> labels,
         Set<Category> categories,
         List<String> only,
-        boolean lenient) {
+        SettledDoubts settled,
+        boolean predicted) {
+
+    /** See {@link SettledDoubts#lenient}. */
+    public boolean lenient() {
+        return settled.lenient();
+    }
 
     /** Which summary rows are skipped. */
     public enum Totals {
@@ -65,6 +72,7 @@ public record Selection(
                 null,
                 Set.of(),
                 List.of(),
+                SettledDoubts.NONE,
                 false);
     }
 
@@ -83,6 +91,7 @@ public record Selection(
                 null,
                 Set.of(),
                 List.of(),
+                SettledDoubts.NONE,
                 false);
     }
 
@@ -101,7 +110,8 @@ public record Selection(
                 null,
                 Set.of(),
                 List.of(),
-                options.lenient());
+                options.settled(),
+                false);
     }
 
     /** The columns for training. One of several files need not have those that are left out. */
@@ -110,6 +120,8 @@ public record Selection(
         needed.addAll(options.words());
         needed.addAll(options.keep());
         needed.addAll(options.select());
+        needed.addAll(options.settled().asWritten());
+        needed.addAll(options.settled().dropColumns());
         if (!several) needed.addAll(options.leaveOut());
         needed.addAll(options.otherColumns());
         return new Selection(
@@ -137,7 +149,8 @@ public record Selection(
                                         options.rows().columns())
                                 .flatMap(List::stream)
                                 .toList(),
-                options.lenient());
+                options.settled(),
+                false);
     }
 
     /** The same for a file whose folders give these columns. */
@@ -188,7 +201,8 @@ public record Selection(
         Set<String> stored = new HashSet<>();
         for (int c = 0; c < names.size(); c++)
             if (chosen.contains(names.get(c)) == (leaveOut != null)
-                    || !(only.isEmpty() || selected.contains(table.find(names.get(c))))) table.skip(c);
+                    || !(only.isEmpty() || selected.contains(table.find(names.get(c)))))
+                table.skip(c, Cells.find(settled.dropColumns(), names.get(c)) >= 0);
             else if (!stored.add(names.get(c)))
                 throw new IllegalArgumentException(place + " needs columns of different names" + got);
         Records.require(

@@ -12,11 +12,13 @@ public final class Sites {
 
     private static final int MAX_SITES = 1000, SAMPLED_ROWS = 2000;
 
+    private final List<TextTable> tables;
     private final List<String> names;
     private final List<int[]> rows = new ArrayList<>();
 
     /** {@code clients} is null if the table names none. Of a large site, evenly spaced rows are taken. */
-    public Sites(TypedColumn clients) {
+    public Sites(List<TextTable> tables, TypedColumn clients) {
+        this.tables = tables;
         int count = clients == null ? 0 : clients.encoding.width();
         names = count < 2 || count > MAX_SITES ? List.of() : clients.encoding.words();
         if (names.isEmpty()) return;
@@ -36,6 +38,16 @@ public final class Sites {
 
     IntStream rows(List<Integer> sites) {
         return sites.stream().flatMapToInt(site -> IntStream.of(rows.get(site)));
+    }
+
+    /** The file and line of the first row of these sites. */
+    String place(List<Integer> sites) {
+        return TextTable.place(tables, rows(sites).min().orElseThrow());
+    }
+
+    /** The file and line of a row. */
+    String place(int row) {
+        return TextTable.place(tables, row);
     }
 
     /** The values of a column at these sites, sorted and without gaps. */

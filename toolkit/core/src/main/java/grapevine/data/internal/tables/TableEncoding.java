@@ -4,7 +4,11 @@ import grapevine.base.internal.stored.Added;
 import grapevine.base.internal.stored.Persistent;
 import grapevine.core.Records;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -21,6 +25,7 @@ import java.util.stream.Stream;
  * @param windows how several rows make an example; null if each is one
  * @param clients the column of sites, if corrections or windows depend on it; otherwise null
  * @param bySite null unless each site has its own scaling, which then replaces that of the columns
+ * @param asWritten the columns about whose cells no doubt is raised
  */
 @Persistent("model files and job files")
 public record TableEncoding(
@@ -32,7 +37,9 @@ public record TableEncoding(
         @Added CellEdits edits,
         @Added RowChoices windows,
         @Added String clients,
-        @Added SiteScaling bySite) {
+        @Added SiteScaling bySite,
+        @Added("[]") List<String> asWritten) {
+    private static final int FEW_WORDS = 6;
 
     public TableEncoding {
         Records.require(
@@ -49,6 +56,7 @@ public record TableEncoding(
                 "an encoding needs a scaling for each column at each site, got others");
         columns = List.copyOf(columns);
         missing = List.copyOf(missing);
+        asWritten = asWritten == null ? List.of() : List.copyOf(asWritten);
     }
 
     public static TableEncoding of(
@@ -64,7 +72,8 @@ public record TableEncoding(
                 edits,
                 windows,
                 edits == null && windows == null ? null : options.clients(),
-                bySite);
+                bySite,
+                options.settled().asWritten());
     }
 
     /** The number of features of a row. */
@@ -103,10 +112,11 @@ public record TableEncoding(
                 .toList();
     }
 
-    public float[] features(TextTable table, CellFormat format, Report report) {
+    /** The features of other rows than the training rows, whose {@code ranges} may be known for some columns. */
+    public float[] features(TextTable table, CellFormat format, Map<String, TrainingRange> ranges, Report report) {
         MemoryBudget.ofHeap(table.advice).requireFeatures(table.name(), table.rows(), columns);
         List<double[]> values = columns.stream()
-                .map(column -> values(column, table, format, report))
+                .map(column -> values(column, table.column(column.name()), format, ranges.get(column.name()), report))
                 .toList();
         report.requireNoProblems();
         return features(
@@ -115,8 +125,8 @@ public record TableEncoding(
                 IntStream.range(0, table.rows()).toArray());
     }
 
-    private double[] values(ColumnEncoding column, TextTable table, CellFormat format, Report report) {
-        TextColumn text = table.column(column.name());
+    private double[] values(
+            ColumnEncoding column, TextColumn text, CellFormat format, TrainingRange range, Report report) {
         int problems = report.problems();
         double[] values = column.read(text, format, report);
         int[] gaps = IntStream.range(0, values.length)
@@ -124,16 +134,50 @@ public record TableEncoding(
                 .toArray();
         if (gaps.length > 0 && fillMissing) report.note("filled missing cells in {}", column.name());
         else if (gaps.length > 0 && report.problems() == problems)
-            report.problem(text.problem(gaps[0], "a value", "give one, or train with fillMissing(true)"));
-        if (column.type() != ColumnEncoding.Type.WORDS) return values;
-        int[] unknown = IntStream.range(0, values.length)
-                .filter(row -> values[row] == ColumnEncoding.UNKNOWN)
-                .toArray();
-        if (unknown.length > 0)
-            report.note("warning: " + column.name() + " has a word that the training rows lack in "
-                    + Cells.count(unknown.length, "row") + ", such as " + Cells.shown(text.cell(unknown[0]))
-                    + "; its features are 0 there");
+            report.problem(text.problem(gaps[0], "a value", "give one, or call " + report.call("fillMissing(true)")));
+        if (report.problems() > problems) return values;
+        if (column.type() == ColumnEncoding.Type.WORDS) checkWords(column, text, values, report);
+        if (range == null) return values;
+        if (column.type() == ColumnEncoding.Type.NUMBER) range.doubt(column, text, values, report);
+        range.limit(
+                        Cells.shown(column.name()),
+                        values,
+                        value -> FeatureRanges.shown(
+                                column, column.scaling(), column.scaling().apply(value)))
+                .ifPresent(report::limit);
         return values;
+    }
+
+    /** A word that the training rows lack is a new category, unless it looks like one of theirs that does not occur here. */
+    private static void checkWords(ColumnEncoding column, TextColumn text, double[] values, Report report) {
+        Map<String, Integer> unknown = new LinkedHashMap<>();
+        Set<String> unused = new LinkedHashSet<>(column.words());
+        int row = 0, rows = 0;
+        for (TextColumn.Cursor cell = text.cursor(); cell.advance(); row++)
+            if (values[row] >= 0) unused.remove(column.words().get((int) values[row]));
+            else if (values[row] == ColumnEncoding.UNKNOWN) {
+                unknown.putIfAbsent(cell.text(), row);
+                rows++;
+            }
+        if (unknown.isEmpty()) return;
+        boolean otherCodes = unused.size() == column.width()
+                && unknown.size() > 1
+                && unknown.size() == column.width()
+                && column.width() <= FEW_WORDS;
+        for (String word : unknown.keySet().stream().limit(FEW_WORDS).toList()) {
+            List<String> alike = unused.stream()
+                    .filter(known -> Synonyms.areAlike(word, known))
+                    .toList();
+            if (alike.size() == 1 || otherCodes)
+                report.doubt(
+                        column.name(),
+                        text.finding(unknown.get(word), "one of " + Cells.listed(column.words())),
+                        Cells.call("replace", column.name(), word, alike.size() == 1 ? alike.get(0) : "..."),
+                        "it means " + (alike.size() == 1 ? "that" : "one of these"));
+        }
+        report.limit(Cells.shown(column.name()) + " has a word that the training rows lack in "
+                + Cells.count(rows, "row") + ", such as "
+                + Cells.shown(unknown.keySet().iterator().next()) + "; its features are 0 there");
     }
 
     /** The features of some rows, from the values of each column; {@code sites} are needed only {@link #bySite}. */

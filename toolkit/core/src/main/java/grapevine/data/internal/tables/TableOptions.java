@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  *
  * @param numeric whether the label is a number to predict; null: inferred
  * @param clients the column that names the client of each row, or null
- * @param lenient see {@link Selection#lenient}
+ *
  * @param earlier whether guesses overrule what the files declare, as a stored run may need
  */
 public record TableOptions(
@@ -30,7 +30,12 @@ public record TableOptions(
         boolean totalsByName,
         List<String> select,
         boolean scaleBySite,
-        boolean lenient) {
+        SettledDoubts settled) {
+
+    /** See {@link SettledDoubts#lenient}. */
+    public boolean lenient() {
+        return settled.lenient();
+    }
 
     /** The column of labels, if there is one. */
     public List<String> labels() {

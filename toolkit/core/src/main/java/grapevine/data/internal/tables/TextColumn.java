@@ -12,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** The cells of a column before its type is known, packed as UTF-8. */
 public final class TextColumn {
@@ -19,6 +21,7 @@ public final class TextColumn {
     private static final byte END = 0;
 
     private static final int CHUNK = 1 << 13;
+    private static final Predicate<String> CODE = Pattern.compile("0\\d{3,}").asMatchPredicate();
 
     private final String name;
     private final IntFunction<String> place;
@@ -47,6 +50,12 @@ public final class TextColumn {
 
     /** Whether its cells are durations that {@link #toSeconds} has written. */
     public boolean inSeconds;
+
+    /** The unit that a row below the header gives it; empty if none. */
+    public String unit = "";
+
+    /** The site that its file stands for; empty if none. */
+    Supplier<String> site = () -> "";
 
     /** The separator of its file; empty for a table in memory. */
     public String separator = "";
@@ -134,11 +143,11 @@ public final class TextColumn {
         return name;
     }
 
-    int size() {
+    public int size() {
         return size;
     }
 
-    long characters() {
+    public long characters() {
         return characters;
     }
 
@@ -160,6 +169,14 @@ public final class TextColumn {
         return rows;
     }
 
+    /** The first row like the postcode 01067, near the top; -1 if there is none. Shorter ones are usually months or hours. */
+    public int firstCode() {
+        Cursor cell = cursor();
+        for (int row = 0; row < 1000 && cell.advance(); row++)
+            if (cell.bytes[cell.from] == '0' && CODE.test(cell.text())) return row;
+        return -1;
+    }
+
     /** One cell, in linear time: for messages. */
     public String cell(int row) {
         Cursor cells = cursor();
@@ -169,8 +186,12 @@ public final class TextColumn {
 
     /** The message about a cell that cannot be used. */
     public String problem(int row, String needs, String remedy) {
-        return place.apply(row) + " needs " + needs + " in " + Cells.shown(name) + ", got " + Cells.shown(cell(row))
-                + "; " + remedy;
+        return finding(row, needs) + "; " + remedy;
+    }
+
+    /** Such as {@code own.csv line 3 needs a date in day, got soon}. */
+    public String finding(int row, String needs) {
+        return place.apply(row) + " needs " + needs + " in " + Cells.shown(name) + ", got " + Cells.shown(cell(row));
     }
 
     /** A cursor before the first cell. */

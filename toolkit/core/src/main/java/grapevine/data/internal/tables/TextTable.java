@@ -8,19 +8,16 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The cells of one file or table as text, by column. */
 public final class TextTable {
     private static final int SAMPLE = 200; // rows that show the decimal mark of the table
 
-    /** So many cells are kept of a column that is left out, to see whether it holds sorted times. */
+    /** So many cells are kept of a column that is left out, unless it may decide the test rows. */
     public static final int SAMPLED_ROWS = 2000;
 
-    private static final int SAMPLED_LENGTH = 60;
-    private static final Pattern GROUP = Pattern.compile(
-            "(?i:(.*[ _.-])?id|id[ _.-].*|(patient|subject|subj|participant|person|individual|user|customer|student|speaker|animal)[ _.]?(#|id|n[or]\\.?|num(ber)?)?)|.*[a-z](Id|ID)");
+    private static final int SAMPLED_LENGTH = 130;
 
     /** What messages count, "line" or "row". */
     public final String unit;
@@ -76,8 +73,9 @@ public final class TextTable {
             int c = names.size();
             header.add(cell);
             names.add(cell.isEmpty() ? defaultName(c) : cell);
-            columns[c] = new TextColumn(names.get(c), row -> name + " " + unit + " " + lines[row]);
+            columns[c] = new TextColumn(names.get(c), this::place);
             columns[c].advice = advice;
+            columns[c].site = () -> site;
             positions.putIfAbsent(names.get(c), c);
         }
     }
@@ -87,7 +85,7 @@ public final class TextTable {
         int c = names.size();
         widen(List.of(column));
         columns[c].declared = Declared.LOOSE_TEXT;
-        if (!stored) skip(c);
+        if (!stored) skip(c, true);
         for (int row = 0; row < (stored ? rows : Math.min(rows, sampledRows[c])); row++)
             (stored ? columns[c] : samples[c]).add(cell);
     }
@@ -96,16 +94,23 @@ public final class TextTable {
         return "column " + (position + 1);
     }
 
-    /** Whether a column has a name that ids of people or things usually have. */
-    public static boolean mayNameGroups(String name) {
-        return GROUP.matcher(name).matches();
+    /** Does not store the cells of this column, except for a {@link #sample}, which may have to be {@code whole}. */
+    void skip(int column, boolean whole) {
+        skipped[column] = true;
+        samples[column] = new TextColumn(names.get(column), this::place);
+        sampledRows[column] = whole ? Integer.MAX_VALUE : SAMPLED_ROWS;
     }
 
-    /** Does not store the cells of this column, except for a {@link #sample}. */
-    void skip(int column) {
-        skipped[column] = true;
-        samples[column] = new TextColumn(names.get(column), row -> name);
-        sampledRows[column] = mayNameGroups(names.get(column)) ? Integer.MAX_VALUE : SAMPLED_ROWS;
+    /** Such as {@code own.csv line 3}. */
+    public String place(int row) {
+        return name + " " + unit + " " + lines[row];
+    }
+
+    /** The {@link #place} of a row that is counted through several tables. */
+    public static String place(List<TextTable> tables, int row) {
+        int table = 0, rest = row;
+        while (rest >= tables.get(table).rows) rest -= tables.get(table++).rows;
+        return tables.get(table).place(rest);
     }
 
     public boolean stores(int column) {
@@ -117,6 +122,8 @@ public final class TextTable {
         addLine(line);
         for (int c = 0; c < columns.length; c++) {
             String cell = c < cells.length ? cells[c] : "";
+            if (skipped[c] && rows == 1 && KeyColumns.mayDecideSplit(names.get(c), cell))
+                sampledRows[c] = Integer.MAX_VALUE;
             if (!skipped[c]) columns[c].add(cell);
             else if (rows <= sampledRows[c])
                 samples[c].add(cell.length() > SAMPLED_LENGTH || cell.indexOf(0) >= 0 ? "" : cell);
@@ -161,7 +168,7 @@ public final class TextTable {
         return find(column) >= 0 && !skipped[find(column)];
     }
 
-    /** The cells of a column; of one that is left out, the short ones in the first rows, or all if they may be ids. */
+    /** The cells of a column; of one that is left out, the short ones in the first rows, or in all if it may decide the test rows. */
     public TextColumn sample(String column) {
         return stores(column) ? columns[find(column)] : samples[find(column)];
     }
@@ -169,6 +176,26 @@ public final class TextTable {
     /** A column from each of these tables. */
     public static List<TextColumn> parts(List<TextTable> tables, String column) {
         return tables.stream().map(table -> table.column(column)).toList();
+    }
+
+    /** The {@link #sample} of a column from each of these tables. */
+    public static List<TextColumn> samples(List<TextTable> tables, String column) {
+        return tables.stream().map(table -> table.sample(column)).toList();
+    }
+
+    /** Whether each of these tables has a cell of this column in its {@link #sample} for each row. */
+    public static boolean haveAllCells(List<TextTable> tables, String column) {
+        return tables.stream()
+                .allMatch(
+                        table -> table.find(column) >= 0 && table.sample(column).size() == table.rows);
+    }
+
+    /** Takes the cells of a row below the header for the units of their columns. */
+    public void setUnits(List<String> cells) {
+        for (int c = 0; c < Math.min(cells.size(), columns.length); c++) {
+            String unit = Cells.strip(cells.get(c).replaceFirst("^[\\[(](.*)[])]$", "$1"));
+            columns[c].unit = CellFormat.AUTO.isMissingNumber(unit) ? "" : unit;
+        }
     }
 
     /** Tells each column the table's decimal mark, for a column that does not show its own, such as 1.234 alone. */
@@ -207,7 +234,7 @@ public final class TextTable {
     }
 
     /** Whether the header leaves this column without a name, as pandas and R do for their index. */
-    boolean isUnnamed(int column) {
+    public boolean isUnnamed(int column) {
         return header.get(column).matches("|Unnamed: [\\d.]+|\\.\\.\\.\\d+");
     }
 

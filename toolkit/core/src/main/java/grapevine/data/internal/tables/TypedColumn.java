@@ -6,6 +6,7 @@ import it.unimi.dsi.fastutil.doubles.DoubleList;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** A column whose type is decided, with a number or the position of a word for each row; NaN where one is missing. */
 public final class TypedColumn {
@@ -40,6 +41,15 @@ public final class TypedColumn {
 
     boolean isNumbers() {
         return encoding.type() == ColumnEncoding.Type.NUMBER;
+    }
+
+    /** Whether it holds words, each of which is one run of rows. */
+    public boolean isSorted() {
+        return isWords()
+                && IntStream.range(1, values.length)
+                                .filter(row -> values[row] != values[row - 1])
+                                .count()
+                        < encoding.width();
     }
 
     /** One of its numbers, as a file would have it. */

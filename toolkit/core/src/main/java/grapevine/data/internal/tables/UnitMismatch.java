@@ -1,13 +1,10 @@
 package grapevine.data.internal.tables;
 
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -21,47 +18,12 @@ final class UnitMismatch {
     private static final double APART = 0.85, ALIKE = 0.35, FAR = 30;
     private static final int MAX_OTHERS = 200;
 
-    /** larger = factor smaller + offset. Small factors occur by chance, so the column's name must fit them. */
-    private record Conversion(double factor, double offset, Pattern names) {
-        Conversion(double factor, double offset, String names) {
-            this(factor, offset, Pattern.compile("(?i)" + names));
-        }
-    }
-
-    private static final String LENGTH =
-            "height|length|width|depth|diam|size|waist|hip|circ|girth|alti|elev|rain|prec|\\bht\\b";
-    private static final List<Conversion> CONVERSIONS = List.of(
-            new Conversion(10, 0, ""),
-            new Conversion(100, 0, ""),
-            new Conversion(1e3, 0, ""),
-            new Conversion(1e4, 0, ""),
-            new Conversion(1e6, 0, ""),
-            new Conversion(2.20462, 0, "weight|mass|\\bwt\\b"),
-            new Conversion(2.54, 0, LENGTH),
-            new Conversion(25.4, 0, LENGTH),
-            new Conversion(3.28084, 0, LENGTH),
-            new Conversion(39.3701, 0, LENGTH),
-            new Conversion(1.60934, 0, "speed|dist"),
-            new Conversion(3.6, 0, "speed|wind"),
-            new Conversion(1.8, 32, "temp|fever"),
-            new Conversion(1, 273.15, "temp"),
-            new Conversion(7.50062, 0, "press|bp|o2"),
-            new Conversion(18.016, 0, "gluc|sugar"),
-            new Conversion(38.67, 0, "chol|[hl]dl"),
-            new Conversion(88.42, 0, "creat|trig"),
-            new Conversion(17.1, 0, "bili"),
-            new Conversion(12, 0, "\\bage|duration|tenure"),
-            new Conversion(365.25, 0, "\\bage|duration|tenure"),
-            new Conversion(7, 0, "week|day|gestation|duration"),
-            new Conversion(453.592, 0, "weight|mass"),
-            new Conversion(60, 0, "time|duration"));
-
     private UnitMismatch() {}
 
     private record Found(
-            TypedColumn column, List<Integer> low, List<Integer> high, Conversion conversion, boolean far) {}
+            TypedColumn column, List<Integer> low, List<Integer> high, UnitConversion conversion, boolean far) {}
 
-    static void warn(List<TypedColumn> columns, Sites sites, Report report) {
+    static void doubt(List<TypedColumn> columns, Sites sites, Report report) {
         if (sites.count() == 0) return;
         List<TypedColumn> numbers =
                 columns.stream().filter(TypedColumn::isNumbers).toList();
@@ -71,8 +33,7 @@ final class UnitMismatch {
                 .filter(column -> all.stream().noneMatch(found -> found.column == column))
                 .limit(MAX_OTHERS)
                 .toList();
-        for (Found found : all)
-            if (found.far || !differAnyway(found, others, sites)) report.note(warning(found, sites));
+        for (Found found : all) if (found.far || !differAnyway(found, others, sites)) doubt(found, sites, report);
     }
 
     /** Divides the sites at the largest step between their medians. */
@@ -100,12 +61,11 @@ final class UnitMismatch {
         List<Integer> low = order.subList(0, cut), high = order.subList(cut, order.size());
         double[] small = measured(column, sites, low), large = measured(column, sites, high);
         if (distance(small, large) < APART) return;
-        String name = column.encoding.name().replace('_', ' ');
-        ToDoubleFunction<Conversion> rest =
+
+        ToDoubleFunction<UnitConversion> rest =
                 conversion -> Math.abs(Math.log(Math.abs(median(converted(small, conversion)) / median(large))));
-        CONVERSIONS.stream()
-                .filter(conversion -> conversion.names.matcher(name).find())
-                .filter(conversion -> conversion.offset != 0 || spreadAlike(small, large, far ? 3 : 2))
+        UnitConversion.suiting(column.encoding.name())
+                .filter(conversion -> conversion.offset() != 0 || spreadAlike(small, large, far ? 3 : 2))
                 .filter(conversion -> far || distance(converted(small, conversion), large) <= ALIKE)
                 .min(Comparator.comparingDouble(rest))
                 .ifPresent(conversion -> all.add(new Found(column, low, high, conversion, far)));
@@ -122,10 +82,8 @@ final class UnitMismatch {
                 .toArray();
     }
 
-    private static double[] converted(double[] values, Conversion conversion) {
-        return Arrays.stream(values)
-                .map(value -> conversion.factor * value + conversion.offset)
-                .toArray();
+    private static double[] converted(double[] values, UnitConversion conversion) {
+        return Arrays.stream(values).map(conversion::apply).toArray();
     }
 
     /** A factor keeps the ratio of the 90th to the 10th percentile. */
@@ -154,31 +112,26 @@ final class UnitMismatch {
         return apart > 0 && 4 * apart >= others.size();
     }
 
-    private static String warning(Found found, Sites sites) {
+    private static void doubt(Found found, Sites sites, Report report) {
         boolean up = sites.rows(found.low).count() < sites.rows(found.high).count();
-        Conversion conversion = found.conversion;
-        double factor = up ? conversion.factor : 1 / conversion.factor,
-                offset = up ? conversion.offset : -conversion.offset / conversion.factor;
+
         String name = found.column.encoding.name(),
                 where =
                         sites.names(up ? found.low : found.high).stream()
                                 .map(site -> ", " + Cells.literal(site))
                                 .collect(Collectors.joining());
-        return "warning: " + Cells.shown(name) + " is " + range(found.column, sites, found.low) + ", but "
-                + range(found.column, sites, found.high)
-                + "; if the units differ, call rescale(" + Cells.literal(name) + ", " + rounded(factor)
-                + (offset == 0 ? "" : ", " + rounded(offset)) + where + ")";
+        List<Integer> odd = up ? found.low : found.high, usual = up ? found.high : found.low;
+        report.doubt(
+                name,
+                sites.place(odd) + " needs the unit of other sites in " + Cells.shown(name) + ", "
+                        + range(found.column, sites, usual) + ", got " + range(found.column, sites, odd),
+                (up ? found.conversion : found.conversion.inverse()).call(name, where),
+                "the units differ");
     }
 
     private static String range(TypedColumn column, Sites sites, List<Integer> some) {
         double[] values = sites.values(column, some);
-        return rounded(values[0]) + " to " + rounded(values[values.length - 1]) + " at " + sites.listed(some);
-    }
-
-    private static String rounded(double value) {
-        return BigDecimal.valueOf(value)
-                .round(new MathContext(6))
-                .stripTrailingZeros()
-                .toPlainString();
+        return UnitConversion.rounded(values[0]) + " to " + UnitConversion.rounded(values[values.length - 1]) + " at "
+                + sites.listed(some);
     }
 }

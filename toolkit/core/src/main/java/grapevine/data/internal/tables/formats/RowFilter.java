@@ -1,19 +1,24 @@
 package grapevine.data.internal.tables.formats;
 
 import grapevine.base.internal.tables.RowParser;
+import grapevine.data.internal.tables.Advice;
 import grapevine.data.internal.tables.Category;
+import grapevine.data.internal.tables.Cells;
+import grapevine.data.internal.tables.DateParser;
 import grapevine.data.internal.tables.NumberParser;
 import grapevine.data.internal.tables.Selection;
 import grapevine.data.internal.tables.TextTable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Passes the rows of a file on to its table, except for comments, repeated headers, units, totals and footnotes.
@@ -43,8 +48,14 @@ final class RowFilter {
     private final SummaryRows summaries;
 
     private final Predicate<String> labels;
-    private final boolean needsLabels;
+
+    /** Whether all columns of a table without labels are read. */
+    private final boolean whole;
+
     private boolean totalIsAValue;
+
+    /** The lines of the last empty rows, among rows to predict. A blank line in a table of several columns is none. */
+    private final List<Long> empty = new ArrayList<>();
 
     /** The header may be null. */
     RowFilter(TextTable table, String[] header, TableInput input) {
@@ -52,7 +63,9 @@ final class RowFilter {
         this.table = table;
         this.header = header;
         Selection selection = input.selection();
-        needsLabels = selection.needed().contains(selection.label());
+        boolean needsLabels = selection.label() != null && selection.needed().contains(selection.label());
+
+        whole = selection.label() == null && selection.leaveOut() != null;
         label = needsLabels ? table.find(selection.label()) : -1;
         totalIsAValue = selection.totals() == Selection.Totals.NONE;
 
@@ -64,7 +77,14 @@ final class RowFilter {
 
     /** Takes the next row. If the user has said where the table begins, all rows are data. */
     void accept(long line, String[] row) {
-        if (RowParser.used(row) == 0) return;
+        if (RowParser.used(row) == 0) {
+            if (input.selection().predicted() && row.length >= width) empty.add(line);
+            return;
+        }
+        for (long gap : empty)
+            if (table.rows() > 0 && footer.isEmpty())
+                add(gap, Collections.nCopies(width, "").toArray(String[]::new));
+        empty.clear();
         if (input.dialect().skipLines() == null) judge(line, row);
         else add(line, row);
     }
@@ -74,8 +94,10 @@ final class RowFilter {
         if (Arrays.equals(row, header)) skip("the header again", line);
         else if (row.length < least && row[0].startsWith("#")) skip("a comment", line);
         else if ((top || anywhere) && isRule(row)) skip("a rule", line);
-        else if ((anywhere && isBracketed(row)) || (top && !example && isUnits(row))) skip("units", line);
-        else if (!example && (isFootnote(row) || (footer.isEmpty() && isTotal(row)))) footer.put(line, row);
+        else if ((anywhere && isBracketed(row)) || (top && !example && isUnits(row))) {
+            if (top) table.setUnits(List.of(row));
+            skip("units", line);
+        } else if (!example && (isFootnote(row) || (footer.isEmpty() && isTotal(row)))) footer.put(line, row);
         else {
             if (!footer.isEmpty()) {
                 totalIsAValue = true;
@@ -95,6 +117,7 @@ final class RowFilter {
         return labels == null
                 && table.rows() > 0
                 && footer.isEmpty()
+                && empty.isEmpty()
                 && (header == null || !RowParser.beginsLikeNumber(header[0]));
     }
 
@@ -116,7 +139,7 @@ final class RowFilter {
 
     /** No number, and nothing that could be a label. */
     private boolean isUnits(String[] row) {
-        return isBracketed(row) || (mayBeUnits(row) && row[label].isEmpty());
+        return isBracketed(row) || (!whole && mayBeUnits(row) && row[label].isEmpty());
     }
 
     private boolean isBracketed(String[] row) {
@@ -125,15 +148,14 @@ final class RowFilter {
 
     private boolean mayBeUnits(String[] row) {
         return header != null
-                && label >= 0
-                && label < row.length
+                && (whole ? String.join("", row).matches(".*[\\[(].*") : label >= 0 && label < row.length)
                 && Arrays.stream(row).noneMatch(NumberParser::isNumber);
     }
 
     /** Words in the first cell alone, such as "Source: ...". */
     private boolean isFootnote(String[] row) {
         return RowParser.used(row) == 1
-                && (row.length < least || (width > 2 && label > 0))
+                && (row.length < least || (width > 2 && (label > 0 || whole)))
                 && (row[0].contains(" ") || row[0].equals("```"))
                 && !Character.isDigit(row[0].charAt(0));
     }
@@ -179,8 +201,25 @@ final class RowFilter {
             sure.stream().forEach(row -> skip("totals", table.line(row)));
             table.remove(sure);
         }
+        if (whole && header != null && input.dialect().header() == null) doubtHeader();
         skipped.forEach((what, lines) ->
                 input.guess("skipped " + what + " in " + table.listed(lines.stream()), "skipLines(lines)"));
+    }
+
+    /** Without a label to look for, only its cells tell a header from a first row. */
+    private void doubtHeader() {
+        boolean data = Arrays.stream(header).anyMatch(NumberParser::isNumber)
+                && IntStream.range(0, Math.min(header.length, width))
+                        .allMatch(c -> NumberParser.isNumber(header[c])
+                                || DateParser.isDate(header[c])
+                                || !table.sample(table.names().get(c))
+                                        .head(TextTable.SAMPLED_ROWS)
+                                        .rowsWith(header[c]::equals)
+                                        .isEmpty());
+        if (data && input.selection().advice() == Advice.ALL)
+            input.doubt(table.name() + " needs names of columns in its first row, got the values ["
+                    + Cells.listed(List.of(header))
+                    + "]; call header(false) if it has no header, or else header(true)");
     }
 
     /** The row from which on summaries may be skipped. */

@@ -1,5 +1,6 @@
 package grapevine.data.internal.tables.formats;
 
+import grapevine.data.internal.tables.Advice;
 import grapevine.data.internal.tables.Category;
 import grapevine.data.internal.tables.CellFormat;
 import grapevine.data.internal.tables.Cells;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.descriptive.DescriptiveStatistics;
 
@@ -32,12 +34,11 @@ import org.apache.commons.math3.stat.descriptive.DescriptiveStatistics;
  *
  * <p>The name stands in the first three columns, or the first three columns of words. The numbers must be that
  * statistic of all examples, or of the group above or below, up to the rounding of their cells. A statistic other than
- * a sum or mean must also stand beside another summary, at the top or end of the table, or with several groups. A
- * table's only summary stays, with a warning, if it has a label and more than about one example in 1,000 would fit by
+ * a sum or mean must also stand beside another summary, at the top or end of the table, or with several groups. A table's only summary is refused if it has a label and more than about one example in 1,000 would fit by
  * chance. A last row that begins with Total, Sum, Mean, Average or All is skipped like a footnote if its label is empty
  * or its line is too short.
  *
- * <p>Nothing is skipped in Parquet, JSON and ARFF, and only a last summary in the file of a peer. For texts, and at a
+ * <p>In Parquet, JSON and ARFF, summaries are refused, and so are all but a last one in the file of a peer. For texts, and at a
  * peer with {@code DpSgd}, no row with a possible label is skipped, since privacy forbids that one row decides whether
  * another is read.
  */
@@ -52,7 +53,7 @@ final class SummaryRows {
     /** Numbers show a lone summary only if an example would fit them less often than this. */
     private static final double RARE = 1e-3;
 
-    /** These names are rarely values, so their rows get a warning whatever their numbers. */
+    /** These names are rarely values, so their rows are doubted even if their numbers do not fit. */
     private static final Pattern
             TELLING = Pattern.compile("(\\S+ )?(sub)?totals?|sum|mean|average|(gesamt|zwischen)(summe|ergebnis)"),
             LONG_TOTAL = Pattern.compile(".* (Subt|T)otals?:?|.* (SUB)?TOTALS?:?");
@@ -76,13 +77,14 @@ final class SummaryRows {
     private final Map<String, Category> means = new HashMap<>();
     private final BitSet named = new BitSet();
 
-    /** The rows that get a warning if they are kept, such as those named like totals in any column, with their names. */
+    /** The rows that are doubted if they are kept, such as those named like totals in any column, with their names. */
     private final Map<Integer, String> suspects = new HashMap<>();
 
     /** The names beyond the first columns, where they are more likely values. */
     private final Set<String> far = new HashSet<>();
 
     private final List<double[]> numbers = new ArrayList<>();
+    private double[] largest; // of each column of numbers; null until it is needed
     private final Map<Integer, Double> steps = new HashMap<>();
     private final Map<Block, List<Expected>> ofAllRows = new HashMap<>();
 
@@ -91,10 +93,13 @@ final class SummaryRows {
         this.input = input;
     }
 
-    /** Null unless the table has labels, and may have summaries. */
+    /** Null unless the table may have summaries. Rows to predict have none. */
     static SummaryRows of(TextTable table, TableInput input) {
         Selection selection = input.selection();
-        boolean labelled = (selection.needed().contains(selection.label()) && table.find(selection.label()) >= 0)
+        boolean labelled = (selection.label() == null && selection.leaveOut() != null)
+                || (selection.label() != null
+                        && selection.needed().contains(selection.label())
+                        && table.find(selection.label()) >= 0)
                 || Cells.find(selection.elsewhere(), selection.label()) >= 0;
         boolean searched = selection.totals() != Selection.Totals.NONE
                 && !selection.earlier()
@@ -129,7 +134,7 @@ final class SummaryRows {
 
     /**
      * Searches the complete table, below which a total may have been skipped already. Returns the sure summaries from
-     * the row {@code first} on, which the caller skips, and warns of all others.
+     * the row {@code first} on, which the caller skips, and refuses all others.
      */
     BitSet sift(boolean totalBelow, int first) {
         findNames();
@@ -140,14 +145,59 @@ final class SummaryRows {
         BitSet skipped = found.sure(), doubtful = found.doubtful();
         doubtful.or(skipped);
         skipped.clear(0, first);
-        suspects.keySet().forEach(doubtful::set);
+        Map<String, List<Integer>> alike =
+                suspects.keySet().stream().sorted().collect(Collectors.groupingBy(suspects::get));
+        for (List<Integer> rows : alike.values())
+            if (!isCategory(rows))
+                rows.stream()
+                        .filter(row -> statistic(suspects.get(row)) != Statistic.TOTAL || mayBeTotal(row))
+                        .forEach(doubtful::set);
         doubtful.andNot(skipped);
         doubtful.or(unnamedSums());
-        if (!doubtful.isEmpty())
-            input.note("warning: what looks like a summary in "
-                    + table.listed(doubtful.stream().mapToObj(table::line)) + " is read as an example, such as "
-                    + name(doubtful.nextSetBit(0)) + "; remove it if it is none");
+        doubtful.andNot(input.selection().settled().dropped(table));
+        doubtful.stream().forEach(this::doubt);
         return skipped;
+    }
+
+    /** Whether a row that is named like a total stands at the end or the top, or has a number beyond all others. */
+    private boolean mayBeTotal(int row) {
+        if (row == 0 || row >= table.rows() - ParsedColumn.SUMMARY_ROWS) return true;
+        if (numbers.isEmpty()) readNumbers(table.rows());
+        if (largest == null)
+            largest = numbers.stream()
+                    .mapToDouble(column -> IntStream.range(0, column.length)
+                            .filter(other -> !suspects.containsKey(other))
+                            .mapToDouble(other -> column[other])
+                            .filter(Double::isFinite)
+                            .max()
+                            .orElse(0))
+                    .toArray();
+        return IntStream.range(0, largest.length).anyMatch(c -> numbers.get(c)[row] > 2 * Math.abs(largest[c]));
+    }
+
+    private boolean isCategory(List<Integer> rows) {
+        return rows.size() > 1 && (3L * rows.size() > table.rows() || adjoin(rows));
+    }
+
+    /** Refuses a row, and names it by the first cell that names a summary, or else by its first number. */
+    private void doubt(int row) {
+        List<TextColumn> columns = table.names().stream()
+                .map(table::sample)
+                .filter(column -> column.size() == table.rows())
+                .toList();
+        TextColumn column = columns.stream()
+                .filter(one -> Statistic.named(one.cell(row)) != null)
+                .findFirst()
+                .or(() -> columns.stream()
+                        .filter(one -> NumberParser.isNumber(one.cell(row)))
+                        .findFirst())
+                .orElse(table.sample(table.names().get(0)));
+        if (input.selection().settled().trusts(column.name())) return;
+        input.doubt(table.place(row) + " needs an example, got what looks like a summary of other rows; "
+                + (input.advice() == Advice.NONE || row >= column.size()
+                        ? "remove it, or rename it if it is none"
+                        : "call " + Cells.call("dropRows", column.name(), column.cell(row)) + " if it is one, or else "
+                                + Cells.call("asWritten", column.name())));
     }
 
     /** The last example may hold the means of the others, although its name is a category too. */
@@ -191,7 +241,7 @@ final class SummaryRows {
     }
 
     private Found find(boolean totalBelow) {
-        rowsByName.values().removeIf(rows -> rows.size() > 1 && (3L * rows.size() > table.rows() || adjoin(rows)));
+        rowsByName.values().removeIf(this::isCategory);
         Found found = new Found(new BitSet(), new BitSet());
         if (rowsByName.isEmpty()) return found;
         rowsByName.values().forEach(rows -> rows.forEach(named::set));
@@ -220,8 +270,7 @@ final class SummaryRows {
         rowsByName.forEach((name, rows) -> {
             if (large
                     && rows.size() == 1
-                    && (isTelling(name)
-                            || isBesideSummary(rows.get(0), found, totalBelow)
+                    && (isBesideSummary(rows.get(0), found, totalBelow)
                             || (fitting.contains(name) && isAloneAtEdge(name))))
                 found.doubtful().set(rows.get(0));
         });
@@ -313,7 +362,7 @@ final class SummaryRows {
             if (!isTelling(name) && !Statistic.words(name).equals(List.of("all"))) continue;
             int row = rowsByName.get(name).get(0);
             boolean shown = fits(row, RARE, c -> values(new Block(0, row, c, statistic(name)), found.sure()));
-            (shown ? found.sure() : found.doubtful()).set(row);
+            if (shown) found.sure().set(row);
         }
     }
 
@@ -345,7 +394,7 @@ final class SummaryRows {
                 numbers.add(ParsedColumn.numbers(table.column(c).head(rows), CellFormat.AUTO, null).values);
     }
 
-    /** Subtotals without a name. The first must be among the first rows; the columns themselves warn of a sum at the end. */
+    /** Subtotals without a name. The first must be among the first rows; the columns themselves refuse a sum at the end. */
     private BitSet unnamedSums() {
         int rows = Math.min(SAMPLE, table.rows());
         if (numbers.isEmpty()) readNumbers(rows);
@@ -485,15 +534,5 @@ final class SummaryRows {
     /** A value may be rounded to its last digit, but not by more than one per cent. */
     private static double tolerance(double value, double exact) {
         return Math.min(0.01 * Math.abs(exact), 0.51 * step(value) + 1e-6 * Math.abs(exact));
-    }
-
-    /** The name that made a row suspect. */
-    private String name(int row) {
-        if (suspects.containsKey(row)) return Cells.shown(suspects.get(row));
-        return rowsByName.entrySet().stream()
-                .filter(entry -> entry.getValue().contains(row))
-                .findFirst()
-                .map(entry -> Cells.shown(entry.getKey()))
-                .orElse("a sum of the rows above it");
     }
 }

@@ -74,7 +74,7 @@ final class CellEditor {
                         + (sites.isEmpty()
                                 ? "; call clients(column)"
                                 : "; they are " + Cells.listed(List.copyOf(sites))));
-            else if (cells.isEmpty()) report.note("warning: " + edit.call() + " changes no cell");
+            else if (cells.isEmpty()) report.note(edit.call() + " changes no cell of the training rows");
             else if (edit instanceof Replacement && cells.size() > 1)
                 report.note(edit.call() + " replaced " + Cells.listed(List.copyOf(cells)) + "; "
                         + Cells.call("words", edit.column()) + " overrules");
@@ -126,15 +126,16 @@ final class CellEditor {
         List<Part> parts = tables.stream()
                 .map(table -> new Part(table, column, literal, like))
                 .toList();
-        String unit = like != null
-                ? like.unit()
-                : parts.get(0).text.inSeconds
-                        ? "s"
-                        : parts.stream()
-                                .flatMap(Part::unitOfUnchangedNumbers)
-                                .findFirst()
-                                .orElse("");
-        for (Part part : parts) part.text.rewrite((cell, row) -> part.corrected(cell, row, unit));
+        String unit = parts.get(0).text.inSeconds
+                ? "s"
+                : parts.stream()
+                        .flatMap(Part::unitOfUnchangedNumbers)
+                        .findFirst()
+                        .orElse("");
+        for (Part part : parts) {
+            if (part.isConverted()) part.text.unit = "";
+            part.text.rewrite((cell, row) -> part.corrected(cell, row, unit));
+        }
     }
 
     private boolean appliesAt(Edit edit, String site) {
@@ -171,6 +172,14 @@ final class CellEditor {
             mark = numbers.mark;
             parser = new NumberParser(mark);
             if (all.stream().anyMatch(Rescaling.class::isInstance)) numbers.reportAmbiguity(report);
+        }
+
+        /** Whether all its rows are converted to the unit of other sites. */
+        boolean isConverted() {
+            return !text.unit.isEmpty()
+                    && byRow.stream().allMatch(some -> some.stream()
+                            .anyMatch(edit ->
+                                    edit instanceof Rescaling && !edit.clients().isEmpty()));
         }
 
         Stream<String> unitOfUnchangedNumbers() {

@@ -13,11 +13,13 @@ import grapevine.data.internal.tables.TypedColumn;
 import grapevine.data.internal.tables.UnlabelledRows;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Decides which rows of a table give the training and the test examples, and which rows make up each of these. */
 final class ExampleRows {
@@ -32,7 +34,9 @@ final class ExampleRows {
     List<Integer> cuts = List.of();
 
     private final String name;
-    private final TableOptions options;
+    /** The user's options, with any column of groups or of the split that the table shows. */
+    final TableOptions options;
+
     private final ReaderRules rules;
     private final RowChoices choices;
     private final boolean testsGiven;
@@ -44,21 +48,25 @@ final class ExampleRows {
     private final long[] lines; // see SourceInputs.row
     private int[] heldOutRows;
     private final SplitColumn marked; // null unless a column gives the split
+    private final TimeColumn time; // null unless it may decide the test rows
+    private boolean grouped; // whether the table, and not an option, shows the groups
     private Series series;
 
     /** Reads the columns of time and of groups, while the tables still have their text. */
     ExampleRows(
             String name,
             List<TextTable> tables,
-            TableOptions options,
+            TableOptions given,
             ReaderRules rules,
             boolean testsGiven,
             Report report) {
         this.rules = rules;
         this.name = name;
-        this.options = options;
+
         this.testsGiven = testsGiven;
         this.report = report;
+        List<String> columns = given.lenient() ? List.of() : candidates(tables, given);
+        options = Records.with(given, "rows", shown(tables, columns, given));
         choices = options.rows();
         Records.require(
                 !testsGiven || !choices.holdsOut(),
@@ -75,14 +83,79 @@ final class ExampleRows {
                 .map(column -> RowKeys.times(tables, column, options.format(), report))
                 .toList();
         ids = choices.ids().stream()
-                .map(column -> RowKeys.ids(tables, column, report))
+                .map(column -> RowKeys.ids(tables, column, grouped ? new Report() : report))
                 .toList();
         leftOutIds = !testsGiven && choices.equals(RowChoices.NONE) ? RowKeys.leftOutIds(tables) : List.of();
         marked = choices.split() == null ? null : new SplitColumn(name, tables, choices.split(), report);
         boolean ordered = choices.hasWindows() || choices.latest() != null;
-        if (ordered && times.isEmpty()) SplitWarnings.ofFileOrder(tables, options, report.findings());
-        else if (!testsGiven && choices.equals(RowChoices.NONE))
-            SplitWarnings.ofRandomSplit(tables, options, report.findings());
+        if (ordered && times.isEmpty())
+            TimeColumn.doubtOrder(
+                    tables,
+                    columns,
+                    options.format(),
+                    choices.hasWindows() && ids.isEmpty() ? RowKeys.sites(tables, options.clients()) : null,
+                    report);
+        time = isOpen(options) && !ordered && options.label() != null
+                ? TimeColumn.find(tables, columns, options.format()).orElse(null)
+                : null;
+    }
+
+    /** The columns that no option has given a role, or taken as written. */
+    private static List<String> candidates(List<TextTable> tables, TableOptions options) {
+        TextTable first = tables.get(0);
+        Set<Integer> others = Stream.of(
+                        options.labels(),
+                        Stream.ofNullable(options.clients()).toList(),
+                        options.rows().columns(),
+                        options.settled().asWritten())
+                .flatMap(List::stream)
+                .map(first::find)
+                .collect(Collectors.toSet());
+        return first.names().stream()
+                .filter(column -> !others.contains(first.find(column))
+                        && tables.stream().allMatch(table -> table.find(column) >= 0))
+                .toList();
+    }
+
+    /** Whether nothing has chosen the test rows. */
+    private boolean isOpen(TableOptions chosen) {
+        return !testsGiven && !chosen.rows().holdsOut() && !chosen.settled().randomTestRows();
+    }
+
+    /** The user's choices, with the marked test rows or the groups that these columns show. */
+    private RowChoices shown(List<TextTable> tables, List<String> columns, TableOptions given) {
+        RowChoices shown = given.rows();
+        String marks = shown.split() != null
+                ? null
+                : SplitColumn.find(
+                        tables,
+                        columns.stream()
+                                .filter(column -> Cells.find(given.leaveOut(), column) < 0
+                                        && Cells.find(given.keep(), column) < 0)
+                                .toList());
+        if (marks != null && isOpen(given)) {
+            report.note("tests on the rows that " + Cells.shown(marks) + " marks; " + Cells.call("leaveOut", marks)
+                    + " overrules");
+            shown = Records.with(shown, "split", marks);
+        } else if (marks != null)
+            report.doubt(name + " needs one way to choose its test rows, got the marks in " + Cells.shown(marks)
+                    + " beside " + (testsGiven ? "test files" : "an option") + "; call " + Cells.call("leaveOut", marks)
+                    + " to ignore them, or "
+                    + (testsGiven
+                            ? Cells.call("dropRows", marks, "test") + " too, to train without the marked rows"
+                            : Cells.call("splitBy", marks) + " instead of the option"));
+        boolean needed = shown.hasWindows() ? shown.ids().isEmpty() : marks == null && isOpen(given);
+        String group =
+                needed ? GroupColumn.find(tables, columns, given, shown.hasWindows() ? new Report() : report) : null;
+        if (group == null) return shown;
+        grouped = true;
+        report.note(
+                shown.hasWindows()
+                        ? "each " + Cells.shown(group) + " has its own series; " + Cells.call("asWritten", group)
+                                + " overrules"
+                        : "rows with the same " + Cells.shown(group)
+                                + " stay on one side of the split; holdOutRandom(true) overrules");
+        return Records.with(shown, shown.hasWindows() ? "series" : "groups", group);
     }
 
     /** Splits the rows of these columns; {@code clients} is null if there are none, and {@code texts} come as numbers. */
@@ -97,13 +170,28 @@ final class ExampleRows {
         } else if (marked != null) {
             train = marked.train;
             test = marked.test;
+        } else if (time != null && time.isSeries(label, sites)) {
+            report.note("tests on the latest rows by " + Cells.listed(time.names())
+                    + ", since neighbours in time have similar labels; holdOutRandom(true) overrules");
+            blocks = BlockSplit.latest(name, time.ranks(), sites);
+            train = blocks.train;
+            test = blocks.test;
+            requireFair(time.call(), label, sites);
         } else if (choices.equals(RowChoices.NONE)) {
             RowSplit split = new RowSplit(name, features, sites, options.seed());
             List<int[]> parts = rules.split() != null
                     ? split.drawBy(rules.split())
-                    : texts ? split.drawTexts(report) : split.draw(label, leftOutIds, report);
+                    : split.draw(texts ? null : label, leftOutIds, report);
             test = parts.get(0);
             train = parts.get(1);
+        } else if (grouped && !choices.hasWindows()) {
+            int[] records =
+                    new RowSplit(name, features, sites, options.seed()).records(texts ? null : label, List.of());
+            blocks = BlockSplit.groups(
+                    name, choices.groups(), GroupColumn.joined(ids.get(0), records), sites, options.seed());
+            train = blocks.train;
+            test = blocks.test;
+            requireFair(Cells.call("holdOutGroups", choices.groups()), label, sites);
         } else {
             blocks = choices.groups() != null
                     ? BlockSplit.groups(name, choices.groups(), ids.get(0), sites, options.seed())
@@ -116,7 +204,8 @@ final class ExampleRows {
         heldOutRows = test;
         if (choices.hasWindows()) keepWholeWindows(label, sites);
         if (blocks != null) cuts = blocks.cuts(train);
-        if ((blocks != null || marked != null) && label.isWords()) warnOfOneSidedClasses(label);
+        if ((blocks != null || marked != null) && label.isWords()) noteUntrainedClasses(label);
+        report.requireNoProblems();
     }
 
     private void takeOver(SourceInputs saved) {
@@ -152,22 +241,39 @@ final class ExampleRows {
         return Arrays.stream(found).allMatch(client -> client >= 0) ? found : new double[0];
     }
 
-    /** In a file that is sorted by class, the last rows have classes of their own. */
-    private void warnOfOneSidedClasses(TypedColumn label) {
-        Set<Double> trained = Arrays.stream(label.at(train)).boxed().collect(Collectors.toSet());
-        List<String> unseen = Arrays.stream(label.at(test))
+    /** Refuses a split that no option has asked for, if a site cannot train or many test rows have a class of their own. */
+    private void requireFair(String call, TypedColumn label, int[] sites) {
+        int[] untrained = untrained(label);
+        boolean idleSite = IntStream.of(train).map(row -> sites[row]).distinct().count()
+                < IntStream.of(sites).distinct().count();
+        boolean confounded = time != null
+                && label.isSorted()
+                && Arrays.stream(label.at(test)).distinct().count() == 1;
+        if (idleSite || confounded || 4 * untrained.length > test.length)
+            report.doubt(name
+                    + " needs a choice of its test rows, since random ones would have close relatives among the training rows, and others would "
+                    + (idleSite ? "leave a site without training rows" : "have other classes than these") + "; call "
+                    + call + " or holdOutRandom(true)");
+    }
+
+    /** The test rows whose class no training row has. */
+    private int[] untrained(TypedColumn label) {
+        if (label == null || !label.isWords()) return new int[0];
+        BitSet trained = new BitSet();
+        for (int row : train) trained.set((int) label.values[row]);
+        return IntStream.of(test)
+                .filter(row -> !trained.get((int) label.values[row]))
+                .toArray();
+    }
+
+    private void noteUntrainedClasses(TypedColumn label) {
+        List<String> unseen = Arrays.stream(label.at(untrained(label)))
                 .distinct()
                 .sorted()
-                .filter(one -> !trained.contains(one))
                 .mapToObj(one -> label.encoding.words().get((int) one))
                 .toList();
         if (!unseen.isEmpty())
-            report.findings()
-                    .note("warning: only test rows have the label " + Cells.listed(unseen)
-                            + ", so no model can learn it"
-                            + (choices.groups() == null && marked == null
-                                    ? "; if the rows are in order of their labels, call holdOutGroups(column) or test(file)"
-                                    : ""));
+            report.note("only test rows have the label " + Cells.listed(unseen) + ", so they count as errors");
     }
 
     private void keepWholeWindows(TypedColumn label, int[] sites) {

@@ -1,6 +1,5 @@
 package grapevine.data.internal.tables.loading;
 
-import grapevine.base.internal.UserNotes;
 import grapevine.data.internal.tables.Advice;
 import grapevine.data.internal.tables.CellFormat;
 import grapevine.data.internal.tables.Cells;
@@ -22,7 +21,7 @@ import tech.tablesaw.api.Table;
 
 /**
  * Some columns of a delimited file or a table, by name, for readers that have no options for the format. The format is
- * inferred as for {@code Csv}, and guesses are printed.
+ * inferred as for {@code Csv}.
  */
 public final class NamedColumns {
 
@@ -39,8 +38,8 @@ public final class NamedColumns {
     public static NamedColumns of(Path file, List<String> names) {
         String name = String.valueOf(file.getFileName());
         MemoryBudget budget = MemoryBudget.ofHeap(Advice.NONE);
-        return new NamedColumns(TableFiles.read(
-                new TableInput(file, name, Dialect.AUTO, selection(names), budget, NamedColumns::print)));
+        return new NamedColumns(
+                TableFiles.read(new TableInput(file, name, Dialect.AUTO, selection(names), budget, note -> {})));
     }
 
     /** Copies these columns of a table. */
@@ -84,11 +83,7 @@ public final class NamedColumns {
         for (int row = 0; row < parsed.values.length; row++)
             if (!(parsed.values[row] > 0))
                 throw new IllegalArgumentException(column.problem(row, "a number > 0", REMEDY));
-        report.notes().forEach(NamedColumns::print);
-        return parsed.values;
-    }
 
-    private static void print(String note) {
-        UserNotes.print("Table: " + note);
+        return parsed.values;
     }
 }

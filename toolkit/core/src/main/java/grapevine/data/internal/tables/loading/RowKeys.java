@@ -1,6 +1,7 @@
 package grapevine.data.internal.tables.loading;
 
 import grapevine.data.internal.tables.CellFormat;
+import grapevine.data.internal.tables.KeyColumns;
 import grapevine.data.internal.tables.NumericColumn;
 import grapevine.data.internal.tables.Report;
 import grapevine.data.internal.tables.TextColumn;
@@ -21,7 +22,7 @@ final class RowKeys {
 
     /** A column of dates or numbers without gaps. */
     static double[] times(List<TextTable> tables, String column, CellFormat format, Report report) {
-        List<TextColumn> parts = TextTable.parts(tables, column);
+        List<TextColumn> parts = TextTable.samples(tables, column);
         NumericColumn times = NumericColumn.numbers(parts, format);
         if (!times.isValid()) {
             NumericColumn dates = NumericColumn.dates(parts, format);
@@ -48,15 +49,25 @@ final class RowKeys {
         return ranks;
     }
 
-    /** The columns that are left out and named like ids, each as a hash of its cells. Empty cells differ from all others. */
+    /** A number for the site of each row, which a column of this name or else its file gives. */
+    static int[] sites(List<TextTable> tables, String column) {
+        Map<String, Integer> numbers = new HashMap<>();
+        return tables.stream()
+                .flatMap(table -> table.sites(column).stream())
+                .mapToInt(site -> numbers.computeIfAbsent(site, first -> numbers.size()))
+                .toArray();
+    }
+
+    /** The columns that are left out and named like ids, each as {@link #hashes}. */
     static List<double[]> leftOutIds(List<TextTable> tables) {
         return tables.get(0).names().stream()
-                .filter(TextTable::mayNameGroups)
+                .filter(KeyColumns::isId)
                 .filter(name -> tables.stream().allMatch(table -> table.find(name) >= 0 && !table.stores(name)))
                 .map(name -> hashes(tables, name))
                 .toList();
     }
 
+    /** A hash of each cell of a column. Empty cells differ from all others. */
     private static double[] hashes(List<TextTable> tables, String name) {
         double[] hashes = new double[tables.stream().mapToInt(TextTable::rows).sum()];
         Arrays.setAll(hashes, row -> row + 0.5);
@@ -70,18 +81,20 @@ final class RowKeys {
         return hashes;
     }
 
-    /** A number from 0 for each row, the same for all spellings of an id. */
+    /** A number from 0 for each row, the same for all spellings of an id. A row without one is refused, and has its own number. */
     static int[] ids(List<TextTable> tables, String column, Report report) {
         int[] ids = new int[tables.stream().mapToInt(TextTable::rows).sum()];
         Map<String, Integer> byCell = new HashMap<>(), byKey = new HashMap<>();
         int at = 0;
-        for (TextColumn part : TextTable.parts(tables, column)) {
+        for (TextColumn part : TextTable.samples(tables, column)) {
             int row = 0, problems = report.problems();
             for (TextColumn.Cursor cell = part.cursor(); cell.advance(); row++) {
                 if (cell.from == cell.to && report.problems() == problems)
                     report.problem(part.problem(row, "an id", "give one, or remove the row"));
-                ids[at++] = byCell.computeIfAbsent(
-                        cell.text(), text -> byKey.computeIfAbsent(WordColumn.key(text), key -> byKey.size()));
+                ids[at] = byCell.computeIfAbsent(
+                        cell.from == cell.to ? "\0" + at : cell.text(),
+                        text -> byKey.computeIfAbsent(WordColumn.key(text), key -> byKey.size()));
+                at++;
             }
         }
         return ids;

@@ -38,15 +38,14 @@ final class RowSplit {
 
     /** The test rows and the training rows; {@code ids} are the columns that were left out and may name a person. */
     List<int[]> draw(TypedColumn label, List<double[]> ids, Report report) {
-        int[] records = Duplicates.records(equal, width, values, row -> label.values[row], sites, ids);
+        int[] records = records(label, ids);
         RandomSplit.describe(records, REMEDY, report::note);
         return RandomSplit.of(order, records, sites, fifths);
     }
 
-    /** The test rows and the training rows of texts, which are copies whenever they are equal. */
-    List<int[]> drawTexts(Report report) {
-        RandomSplit.describe(equal, REMEDY, report::note);
-        return RandomSplit.of(order, equal, sites, fifths);
+    /** For each row, the first one of its record. Texts, which have no label here, are copies whenever they are equal. */
+    int[] records(TypedColumn label, List<double[]> ids) {
+        return label == null ? equal : Duplicates.records(equal, width, values, row -> label.values[row], sites, ids);
     }
 
     /** The test rows and the training rows by the rule of a stored run. */

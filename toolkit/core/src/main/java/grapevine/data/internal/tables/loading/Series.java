@@ -16,6 +16,9 @@ final class Series {
 
     private static final double LONG_STEP = 1.5;
 
+    /** A smaller share of the rows may repeat a time, as when clocks are put back. */
+    private static final double TIES = 0.1;
+
     private final RowChoices choices;
     private final int[] previous, before;
 
@@ -41,9 +44,14 @@ final class Series {
         long ties = Arrays.stream(later)
                 .filter(row -> ranks[row] == ranks[previous[row]])
                 .count();
-        if (ties > 0)
-            report.note("warning: the time of the row before stands in " + Cells.count(ties, "row")
-                    + "; if they belong to several series, name the column with Window's per(column)");
+        if (ties > TIES * rows)
+            report.doubt(
+                    choices.times().get(0),
+                    "windows need one row for each " + Cells.listed(choices.times())
+                            + ", got that of the row before in " + Cells.count(ties, "row"),
+                    "window(new Window(" + choices.length() + ").per(column))",
+                    "a column tells several series apart");
+        else if (ties > 0) report.note("the time of the row before stands in " + Cells.count(ties, "row"));
         else if (times.size() == 1)
             noteGaps(
                     Arrays.stream(later)

@@ -2,24 +2,26 @@ package grapevine.data.internal.tables.loading;
 
 import grapevine.core.Records;
 import grapevine.data.internal.tables.Cells;
+import grapevine.data.internal.tables.KeyColumns;
 import grapevine.data.internal.tables.Report;
-import grapevine.data.internal.tables.TableOptions;
 import grapevine.data.internal.tables.TextColumn;
 import grapevine.data.internal.tables.TextTable;
 import grapevine.data.internal.tables.TypedColumn;
+import grapevine.data.internal.tables.WordColumn;
 import grapevine.data.internal.tables.loading.SiteFile.Part;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** A column that says which rows are for training, validation and testing, in the words that names of files use. */
+/** A column that says which rows are for training, validation and testing, in the words that names of files use, or by true and false. */
 final class SplitColumn {
     private static final Pattern WORD = Pattern.compile(SiteFile.WORDS + "|" + SiteFile.MORE_WORDS);
+
+    private static final int MOST_WORDS = 20;
 
     final int[] train, test;
 
@@ -28,10 +30,10 @@ final class SplitColumn {
         List<Part> parts = new ArrayList<>();
         Map<String, Part> known = new HashMap<>();
         String validation = null;
-        for (TextColumn text : TextTable.parts(tables, column)) {
+        for (TextColumn text : TextTable.samples(tables, column)) {
             int row = 0;
             for (TextColumn.Cursor cell = text.cursor(); cell.advance(); row++) {
-                Part part = known.computeIfAbsent(cell.text(), SplitColumn::part);
+                Part part = known.computeIfAbsent(cell.text(), word -> part(column, word));
                 if (part == null)
                     throw new IllegalArgumentException(text.problem(
                             row,
@@ -48,18 +50,19 @@ final class SplitColumn {
                 train.length > 0 && test.length > 0,
                 Cells.call("splitBy", column) + " needs training and test rows in " + name + ", got " + train.length
                         + " and " + test.length + "; call " + Cells.call("leaveOut", column)
-                        + " instead for a random split");
+                        + " instead to have test rows drawn");
         int unused = parts.size() - train.length - test.length;
         if (unused > 0)
-            report.findings()
-                    .note("left out " + Cells.count(unused, "validation row") + "; "
-                            + Cells.call("replace", column, validation, "train") + " trains on them");
+            report.note("left out " + Cells.count(unused, "validation row") + "; "
+                    + Cells.call("replace", column, validation, "train") + " trains on them");
     }
 
     /** Null for any other word. */
-    private static Part part(String cell) {
-        String word = Cells.key(cell);
-        return WORD.matcher(word).matches() ? SiteFile.part(word) : null;
+    private static Part part(String column, String cell) {
+        String word = WordColumn.key(cell);
+        if (WORD.matcher(word).matches()) return SiteFile.part(word);
+        if (!word.matches("true|yes|t|y|1|false|no|f|n|0") || !KeyColumns.SPLIT_FLAG.test(column)) return null;
+        return word.matches("true|yes|t|y|1") == Cells.key(column).contains("train") ? Part.TRAIN : Part.TEST;
     }
 
     private static int[] rows(List<Part> parts, Part wanted) {
@@ -81,39 +84,43 @@ final class SplitColumn {
                         .map(site -> Math.max(-1, Arrays.binarySearch(trained, site)))
                         .toArray());
         boolean placed = Arrays.stream(clients.at(test)).allMatch(client -> client >= 0);
-        report.findings()
-                .note("sites without training rows are no clients: "
-                        + Cells.listed(all.stream()
-                                .filter(site -> !names.contains(site))
-                                .toList())
-                        + (placed ? "" : "; so the test rows belong to no client"));
+        report.note("sites without training rows are no clients: "
+                + Cells.listed(
+                        all.stream().filter(site -> !names.contains(site)).toList())
+                + (placed ? "" : "; so the test rows belong to no client"));
         return clients;
     }
 
-    /** Warns of features that look like such a column, unless the user keeps them. */
-    static void warn(List<TypedColumn> features, TableOptions options, boolean testsGiven, Report report) {
-        for (TypedColumn feature : features) {
-            String name = feature.encoding.name();
-            if (!feature.isWords()
-                    || !marksParts(feature)
-                    || Cells.find(options.keep(), name) >= 0
-                    || Cells.find(List.of(options.label()), name) >= 0) continue;
-            report.findings()
-                    .note("warning: " + Cells.shown(name) + " marks training and test rows, but is a feature; call "
-                            + (testsGiven || options.rows().holdsOut()
-                                    ? ""
-                                    : Cells.call("splitBy", name) + " to split by it, or ")
-                            + Cells.call("leaveOut", name));
-        }
+    /** The first of these columns in which most cells name a part, training and another among them; null if there is none. */
+    static String find(List<TextTable> tables, List<String> columns) {
+        return columns.stream()
+                .filter(column -> TextTable.haveAllCells(tables, column) && marksParts(tables, column))
+                .findFirst()
+                .orElse(null);
     }
 
-    /** Whether several parts occur, and most cells name one: a few stray cells do not hide the column. */
-    private static boolean marksParts(TypedColumn column) {
-        Part[] parts = column.encoding.words().stream().map(SplitColumn::part).toArray(Part[]::new);
-        if (Arrays.stream(parts).filter(Objects::nonNull).distinct().count() < 2) return false;
-        long marked = Arrays.stream(column.values)
-                .filter(word -> word >= 0 && parts[(int) word] != null)
-                .count();
-        return 2 * marked > column.values.length - column.missing();
+    /** A few stray cells do not hide the column. */
+    private static boolean marksParts(List<TextTable> tables, String column) {
+        if (tables.get(0)
+                .sample(column)
+                .head(MOST_WORDS)
+                .rowsWith(cell -> cell.isEmpty() || part(column, cell) != null)
+                .isEmpty()) return false;
+        Map<String, Integer> counts = new HashMap<>();
+        for (TextColumn text : TextTable.samples(tables, column))
+            for (TextColumn.Cursor cell = text.cursor(); cell.advance(); ) {
+                counts.merge(cell.text(), 1, Integer::sum);
+                if (counts.size() > MOST_WORDS) return false;
+            }
+        counts.remove("");
+        int all = counts.values().stream().mapToInt(Integer::intValue).sum();
+        counts.keySet().removeIf(cell -> part(column, cell) == null);
+        List<Part> parts = counts.keySet().stream()
+                .map(cell -> part(column, cell))
+                .distinct()
+                .toList();
+        return parts.size() > 1
+                && parts.contains(Part.TRAIN)
+                && 2L * counts.values().stream().mapToInt(Integer::intValue).sum() > all;
     }
 }

@@ -32,7 +32,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import tech.tablesaw.api.Table;
 
 /** Reads a table from start to end: cells, corrections, column types, the split, and the encoding fitted on the training rows. */
 public final class TableReader {
@@ -41,11 +43,12 @@ public final class TableReader {
     private final Dialect dialect;
     private final ReaderRules rules;
     private final MemoryBudget budget;
-    private final Report report = new Report();
+    private final Report report;
 
     /** A reader for one table, which may use a heap of so many bytes. */
     public TableReader(TableOptions options, Dialect dialect, ReaderRules rules, long heap) {
         this.rules = rules;
+        report = new Report(options.settled(), UnaryOperator.identity());
         this.options = options;
         this.dialect = dialect;
         budget = new MemoryBudget(heap, Advice.ALL);
@@ -70,9 +73,16 @@ public final class TableReader {
                 new TestRows(tests, null, options, report));
     }
 
+    /** Reads all rows of a file or folder as they are, without a split or an encoding. */
+    public Table readPlain(SiteFiles files) {
+        List<TextTable> tables = tables(files, Selection.of(options, files.folder));
+        correct(tables);
+        return PlainTable.of(files.name(), tables, options, report);
+    }
+
     private List<TextTable> tables(SiteFiles files, Selection selection) {
         files.requireTables();
-        files.notes.forEach(report.findings()::note);
+        files.notes.forEach(report::note);
         List<Runnable> notes = new ArrayList<>();
         List<TextTable> tables = tables(files, selection, notes);
         List<Category> categories = tables.size() == 1 ? List.of() : skippedButUsed(tables);
@@ -135,9 +145,12 @@ public final class TableReader {
 
     /** Makes the user's corrections. Rows without a label stay if windows need their features. */
     private void correct(List<TextTable> tables) {
+        for (TextTable table : tables) options.settled().drop(table, report);
         new CellEditor(options.edits(), options.clients(), options.format(), report)
                 .correctTraining(tables, options.words());
-        if (!options.dropUnlabelled() || options.rows().hasWindows()) return;
+        if (options.label() == null
+                || !options.dropUnlabelled()
+                || options.rows().hasWindows()) return;
         ColumnTypes types = new ColumnTypes(tables.get(0).name(), options, report);
         UnlabelledRows.drop(
                 tables, options, types.hasDeclaredClasses(TextTable.parts(tables, options.label())), report);
@@ -169,14 +182,14 @@ public final class TableReader {
                 Arrays.stream(some).mapToObj(schema.texts::get).toList(),
                 schema.label.at(some),
                 ExampleRows.clientsOf(some, clients));
+        List<TextRows.Row> test = tests.areGiven() ? tests.texts(schema, column) : rows.apply(examples.test);
         return new TextRows(
                 name,
-                schema.label.encoding.words(),
+                tests.withTestClasses(schema.label.encoding).words(),
                 clients == null ? List.of() : clients.encoding.words(),
                 rows.apply(examples.train),
-                tests.areGiven() ? tests.texts(schema, column) : rows.apply(examples.test),
-                Stream.concat(report.notes().stream(), report.findings().notes().stream())
-                        .toList(),
+                test,
+                report.notes(),
                 examples.inputs(schema.label.encoding, null));
     }
 
@@ -184,14 +197,14 @@ public final class TableReader {
         correct(tables);
         ExampleRows examples = new ExampleRows(name, tables, options, rules, tests.areGiven(), report);
         Optional<SourceInputs> saved = rules.savedWith(options.seed()).filter(inputs -> inputs.table() != null);
-        Schema schema = new Schema(name, tables, options, saved, report);
+        Schema schema = new Schema(name, tables, examples.options, saved, report);
         int rows = schema.label.values.length;
         long copies = options.rows().length() + 1L; // the rows themselves, and each place in a window
         budget.requireFeatures(
                 name,
                 rows * copies,
                 schema.features.stream().map(column -> column.encoding).toList());
-        SplitColumn.warn(schema.features, options, tests.areGiven(), report);
+
         examples.split(schema.features, schema.label, schema.clients, false);
         TypedColumn clients = examples.clients(schema.clients);
         List<double[]> values =
@@ -213,16 +226,15 @@ public final class TableReader {
                                                 name, (rows + more) * copies, encoding.columns()))
                                 : encode.apply(examples.test);
         if (clients != null)
-            UntestedSites.note(clients.encoding.words(), test.clients).ifPresent(report.findings()::note);
+            UntestedSites.note(clients.encoding.words(), test.clients).ifPresent(report::note);
         Metadata metadata = Metadata.NONE
                 .with("encoding", encoding)
                 .with("columns", schema.summary)
                 .with("notes", report.notes())
-                .with("findings", report.findings().notes())
                 .with("cuts", examples.cuts)
                 .with("clients", clients == null ? List.of() : clients.encoding.words());
         ColumnEncoding label = schema.label.isWords() || saved.isPresent()
-                ? schema.label.encoding
+                ? tests.withTestClasses(schema.label.encoding)
                 : Records.with(schema.label.encoding, "scaling", Scaling.fit(train.labels));
         return new EncodedTable(name, label.words(), train, test, metadata, examples.inputs(label, encoding));
     }
@@ -233,7 +245,7 @@ public final class TableReader {
         return TableEncoding.of(
                 schema.label.encoding.name(),
                 fitted,
-                options,
+                examples.options,
                 dialect.asHint(tables.get(0).names()),
                 options.scaleBySite() ? bySite(name, schema, clients, fitted, examples) : null);
     }

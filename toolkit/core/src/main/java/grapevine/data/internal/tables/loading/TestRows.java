@@ -5,6 +5,7 @@ import grapevine.data.internal.tables.Advice;
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.ColumnEncoding;
 import grapevine.data.internal.tables.FeatureRanges;
+import grapevine.data.internal.tables.Labels;
 import grapevine.data.internal.tables.Report;
 import grapevine.data.internal.tables.Schema;
 import grapevine.data.internal.tables.Selection;
@@ -12,6 +13,7 @@ import grapevine.data.internal.tables.TableEncoding;
 import grapevine.data.internal.tables.TableOptions;
 import grapevine.data.internal.tables.TextColumn;
 import grapevine.data.internal.tables.TextTable;
+import grapevine.data.internal.tables.TrainingRange;
 import grapevine.data.internal.tables.TypedColumn;
 import grapevine.data.internal.tables.UnlabelledRows;
 import java.nio.FloatBuffer;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -44,6 +47,9 @@ final class TestRows {
     /** Whether every row so far belongs to a client of the training rows. */
     private boolean placed = true;
 
+    /** The labels that only test rows have, which the user has declared to be classes. */
+    private final List<String> testClasses = new ArrayList<>();
+
     TestRows(List<Input> inputs, String validationCall, TableOptions options, Report report) {
         this.validationCall = validationCall;
         this.inputs = inputs;
@@ -53,6 +59,14 @@ final class TestRows {
 
     boolean areGiven() {
         return !inputs.isEmpty();
+    }
+
+    /** The label's encoding with any classes that only test rows have, once these are read. */
+    ColumnEncoding withTestClasses(ColumnEncoding label) {
+        return Records.with(
+                label,
+                "words",
+                Stream.concat(label.words().stream(), testClasses.stream()).toList());
     }
 
     /** The rows as texts. */
@@ -76,15 +90,13 @@ final class TestRows {
     EncodedTable.Rows encoded(TableEncoding encoding, Schema schema, EncodedTable.Rows train, LongConsumer room) {
         List<ColumnEncoding> trained = Stream.concat(Stream.of(schema.label.encoding), encoding.columns().stream())
                 .toList();
-        FeatureRanges ranges = FeatureRanges.of(train.features, encoding.rowWidth());
+        Map<String, TrainingRange> ranges =
+                FeatureRanges.of(train.features, encoding.rowWidth()).byColumn(encoding, List.of());
         long[] rows = {0};
         List<EncodedTable.Rows> parts = each(encoding.columnNames(), trained, (table, notes) -> {
             rows[0] += table.rows();
             room.accept(rows[0]);
-            EncodedTable.Rows part = encoded(table, encoding, schema, notes);
-            ranges.warnings(part.features, encoding, List.of())
-                    .forEach(warning -> report.findings().note("{}: " + warning, table.name()));
-            return part;
+            return encoded(table, encoding, ranges, schema, notes);
         });
         FloatBuffer features = FloatBuffer.allocate(
                 parts.stream().mapToInt(part -> part.features.length).sum());
@@ -103,9 +115,10 @@ final class TestRows {
                         .toArray());
     }
 
-    private EncodedTable.Rows encoded(TextTable table, TableEncoding encoding, Schema schema, Report notes) {
+    private EncodedTable.Rows encoded(
+            TextTable table, TableEncoding encoding, Map<String, TrainingRange> ranges, Schema schema, Report notes) {
         double[] labels = labels(table, schema.label, notes);
-        float[] features = encoding.features(table, options.format(), notes);
+        float[] features = encoding.features(table, options.format(), ranges, notes);
         double[] clients = clients(table, schema.clients, notes);
         if (!options.rows().hasWindows()) return new EncodedTable.Rows(features, labels, clients);
         Series series = Series.of(table, options.rows(), options.clients(), options.format(), notes);
@@ -128,8 +141,9 @@ final class TestRows {
                 .knowing(trained.stream().flatMap(ColumnEncoding::categories));
         List<T> results = new ArrayList<>();
         for (Input input : inputs) {
-            Report notes = new Report();
+            Report notes = report.beside();
             TextTable table = input.read(selection, notes::note);
+            options.settled().drop(table, notes);
             Records.require(table.rows() > 0, table.name() + " needs at least 1 row, got none");
             if (!options.earlier()) table.durationsToSeconds();
             new CellEditor(options.edits(), options.clients(), options.format(), notes).correctLike(table, trained);
@@ -140,12 +154,16 @@ final class TestRows {
         return results;
     }
 
-    /** Rows without a known label are refused or leave the table. For windows they stay, with the label NaN. */
+    /** Rows without a label are refused or leave the table. For windows they stay, with the label NaN. */
     private double[] labels(TextTable table, TypedColumn label, Report notes) {
         TextColumn text = table.column(label.encoding.name());
         double[] labels = label.encoding.read(text, options.format(), notes);
         if (notes.problems() > 0) return labels;
         BitSet missing = UnlabelledRows.of(text, options.format(), label.encoding.literal()), unusable = new BitSet();
+        boolean unknown = label.isWords() && Arrays.stream(labels).noneMatch(value -> value >= 0);
+        if (label.isWords() && !options.lenient() && !(unknown && validationCall != null))
+            addClasses(text, label.encoding.width(), labels, missing, notes);
+        if (notes.problems() > 0) return labels;
         for (int row = 0; row < labels.length; row++)
             unusable.set(
                     row,
@@ -163,14 +181,7 @@ final class TestRows {
                             : "correct it, or " + UnlabelledRows.remedy(unusable.cardinality())));
             return labels;
         }
-        UnlabelledRows.note(missing.cardinality(), notes);
-        unusable.stream()
-                .filter(row -> !missing.get(row))
-                .findFirst()
-                .ifPresent(row -> notes.note(
-                        "warning: left out " + Cells.count((long) unusable.cardinality() - missing.cardinality(), "row")
-                                + " with a label that the training rows lack, such as " + Cells.shown(text.cell(row))
-                                + "; the scores do not count these as errors"));
+        UnlabelledRows.note(unusable.cardinality(), notes);
         Records.require(
                 unusable.cardinality() < labels.length,
                 table.name() + " needs a label of the training rows in at least 1 row, got none");
@@ -178,6 +189,27 @@ final class TestRows {
         if (options.rows().hasWindows()) return labels;
         table.remove(unusable);
         return Arrays.stream(labels).filter(value -> !Double.isNaN(value)).toArray();
+    }
+
+    /** Makes classes of the labels that no training row has. Leaving their rows out would flatter the model. */
+    private void addClasses(TextColumn text, int trained, double[] labels, BitSet missing, Report notes) {
+        int row = 0;
+        for (TextColumn.Cursor cell = text.cursor(); cell.advance() && notes.problems() == 0; row++) {
+            if (labels[row] != ColumnEncoding.UNKNOWN || missing.get(row)) continue;
+            if (!testClasses.contains(cell.text())) {
+                testClasses.add(cell.text());
+                notes.doubt(
+                        text.name(),
+                        text.finding(row, "a label of the training rows"),
+                        Cells.call("replace", text.name(), cell.text(), "..."),
+                        "it means one of these");
+                notes.note("only test rows have the label " + Cells.shown(cell.text()) + ", so they count as errors");
+                Records.require(
+                        trained + testClasses.size() <= Labels.MAX_CLASSES,
+                        text.finding(row, "at most " + Labels.MAX_CLASSES + " different labels"));
+            }
+            labels[row] = trained + testClasses.indexOf(cell.text());
+        }
     }
 
     /** By the column of clients, or else by the name of the file; empty unless all are clients of the training rows. */
@@ -189,8 +221,7 @@ final class TestRows {
         if (Arrays.stream(found).allMatch(client -> client >= 0)) return found;
         placed = false;
         if (named) notes.note("some rows name no client of the training rows, so the test rows belong to none");
-        else if (inputs.size() > 1)
-            notes.note("warning: no training file has this site, so the test rows belong to no client");
+        else if (inputs.size() > 1) notes.note("no training file has this site, so the test rows belong to no client");
         return new double[0];
     }
 }

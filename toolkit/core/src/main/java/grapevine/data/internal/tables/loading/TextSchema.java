@@ -6,7 +6,6 @@ import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.ColumnEncoding;
 import grapevine.data.internal.tables.ColumnTypes;
 import grapevine.data.internal.tables.Report;
-import grapevine.data.internal.tables.SiteWarnings;
 import grapevine.data.internal.tables.Sites;
 import grapevine.data.internal.tables.SourceInputs;
 import grapevine.data.internal.tables.TableOptions;
@@ -59,7 +58,8 @@ final class TextSchema {
         Records.require(
                 label.encoding.width() >= 2,
                 name + " needs at least 2 different labels in " + options.label() + ", got " + label.encoding.words());
-        SiteWarnings.warn(CategoryMismatch.find(label, new Sites(clients), List.of()), report.findings());
+        CategoryMismatch.doubt(label, new Sites(tables, clients), List.of(), report);
+        report.requireNoProblems();
     }
 
     /** The texts in some tables. Only an empty cell is missing, since NA or null may be what somebody wrote. */

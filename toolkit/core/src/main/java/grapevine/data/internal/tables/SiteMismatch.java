@@ -5,24 +5,24 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Warns where sites disagree about labels, categories, units or gaps. Such faults look like heterogeneity.
+ * Refuses sites that disagree about labels, categories, units or gaps. Such faults look like heterogeneity.
  *
- * <p>Sites that merely have other classes or values should get no warning, so the checks ask for evidence. They look at
+ * <p>Sites that merely have other classes or values must pass, so the checks ask for evidence. They look at
  * up to 2,000 rows of each of at most 1,000 sites. Swapped codes are not found, and if one site counts its codes from 0
  * and another from 1, the advised order is a guess. Pounds, inches or Fahrenheit are found only under an English name
  * such as weight. A factor of 100 is usually found, but a factor of 10 only about half of the time.
  */
-public final class SiteWarnings {
+final class SiteMismatch {
 
-    private SiteWarnings() {}
+    private SiteMismatch() {}
 
-    static void warn(TypedColumn label, List<TypedColumn> features, Sites sites, boolean scaledBySite, Report report) {
+    static void doubt(TypedColumn label, List<TypedColumn> features, Sites sites, boolean scaledBySite, Report report) {
         List<TypedColumn> all =
                 Stream.concat(features.stream(), Stream.of(label)).toList();
-        if (label.isWords()) warn(CategoryMismatch.find(label, sites, features), report);
+        if (label.isWords()) CategoryMismatch.doubt(label, sites, features, report);
         for (TypedColumn feature : features) {
             if (feature.encoding.type() != ColumnEncoding.Type.DATE)
-                warn(CategoryMismatch.find(feature, sites, List.of()), report);
+                CategoryMismatch.doubt(feature, sites, List.of(), report);
             List<Integer> without = IntStream.range(0, sites.count())
                     .filter(site -> sites.rows(List.of(site)).allMatch(row -> Double.isNaN(feature.values[row])))
                     .filter(site -> sites.rows(List.of(site)).count() >= Sites.MIN_ROWS)
@@ -33,11 +33,7 @@ public final class SiteWarnings {
                         "filled all of {} at " + sites.listed(without) + " from the other sites",
                         feature.encoding.name());
         }
-        UnitMismatch.warn(scaledBySite ? List.of(label) : all, sites, report);
-        GapCodes.warn(all, sites, report);
-    }
-
-    public static void warn(String mismatch, Report report) {
-        if (mismatch != null) report.note("warning: " + mismatch);
+        UnitMismatch.doubt(scaledBySite ? List.of(label) : all, sites, report);
+        GapCodes.doubt(all, sites, report);
     }
 }
