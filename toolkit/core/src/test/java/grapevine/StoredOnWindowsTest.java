@@ -15,6 +15,7 @@ import com.google.common.jimfs.Jimfs;
 import grapevine.base.internal.files.StoredPaths;
 import grapevine.charts.PictureText;
 import grapevine.data.Csv;
+import grapevine.data.internal.tables.loading.ReaderRules;
 import grapevine.data.internal.tables.loading.SiteFiles;
 import grapevine.fixtures.NotebookCells;
 import grapevine.internal.code.CodeHash;
@@ -202,7 +203,7 @@ class StoredOnWindowsTest {
                 Files.writeString(sites.resolve(name), "a,label\n");
             assertEquals(
                     List.of("North.csv", "West.csv", "east.csv"),
-                    new SiteFiles(sites, null, List.of(), true, false)
+                    new SiteFiles(sites, null, List.of(), true, ReaderRules.USUAL)
                             .all().stream()
                                     .map(file -> file.getFileName().toString())
                                     .toList());

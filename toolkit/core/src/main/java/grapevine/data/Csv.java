@@ -418,6 +418,9 @@ public record Csv(
      * {@code site=a} do not count as levels. Each site needs a file of its own; the sheets of a workbook are not sites.
      * {@code model.predict} takes one file, whose folders give it any column such as {@code site}.
      *
+     * <p>Without patterns, the folder is refused if one of its other tables has most of the same columns, and is no
+     * copy of a file that is read.
+     *
      * @throws IllegalArgumentException if a pattern is no glob
      */
     public Csv files(String... patterns) {
@@ -430,12 +433,13 @@ public record Csv(
      * <p>The words train and training mark training rows, and test, testing and holdout mark test rows. Val, valid and
      * validation mark test rows if there are no others, and are otherwise left out. Beside training files, so do dev,
      * devel, eval and evaluation, while tests and heldout mark test rows. {@code train1} and {@code test1}, or {@code
-     * trainA} and {@code testA}, belong to the client 1 or A. Folders such as {@code split=test} mark what their value
-     * says.
+     * trainA} and {@code testA}, belong to the client 1 or A. Folders such as {@code split=test} or {@code
+     * is_test=true} mark what they say.
      *
      * <p>Names such as {@code part-00000}, {@code part.0.parquet} or {@code train-00000-of-00002} are shards of one
-     * table. A test shard is never trained on. Shards of two exports are refused, and a missing one gets a warning. A
-     * file such as {@code test1.csv} without a training file beside it is a client, with a warning.
+     * table. Shards of two exports are refused, and so are a table of which a shard is missing, and a single shard
+     * that has others beside it. A file such as {@code test1.csv} is never trained on: if no name marks the training
+     * files beside it, it is refused.
      */
     public Csv pairs(boolean pair) {
         return Records.with(this, "pairs", pair);
@@ -505,7 +509,8 @@ public record Csv(
     }
 
     /**
-     * The texts in one column with their labels, instead of the other columns. Call it after all other options.
+     * The texts in one column, instead of the other columns. Call it after all other options. For a language model, the
+     * table needs no label: {@code new Csv("corpus.jsonl").clients("site").texts("text")}.
      *
      * <p>Copies of a text stay on one side of the split. An empty text is refused unless you call {@code
      * fillMissing(true)}. Without a pretrained model, a text becomes word counts, and a model that was trained on these
@@ -572,7 +577,7 @@ public record Csv(
     }
 
     SiteFiles siteFiles() {
-        return new SiteFiles(file, test, files, pairs, rules.undeclared());
+        return new SiteFiles(file, test, files, pairs, rules);
     }
 
     /** Reads the file anew. */

@@ -20,6 +20,7 @@ import java.util.List;
  *
  * <p>The file is read and split as {@link Csv} does it, and copies of a text stay on one side of the split. An empty
  * text is refused unless the table has {@code fillMissing(true)}. A row with a label is never skipped as a total.
+ * Without a column of labels, the texts get classes as those of {@link TextFiles} do.
  *
  * @param table the file with its label, clients, test file and format
  * @param column the name of the column of texts
@@ -41,6 +42,9 @@ public record CsvTexts(Csv table, String column) implements TextSource {
                 "texts(column) needs another column than the label, the clients and those left out, got "
                         + Quoted.of(column));
         require(table.target() != Target.NUMBER, "texts(column) needs labels that are classes, got Target.NUMBER");
+        require(
+                table.label() != null || !table.dropUnlabelled(),
+                "dropUnlabelled(true) needs a column of labels, got none; leave it out");
         require(table.window() == null, "texts(column) needs single rows, got a Window");
         require(!table.scaleBySite(), "texts(column) needs no scaling, got scaleBySite(true); leave it out");
     }
@@ -54,6 +58,11 @@ public record CsvTexts(Csv table, String column) implements TextSource {
     @Override
     public Texts texts() {
         return contents().texts();
+    }
+
+    @Override
+    public Dataset load() {
+        return texts().wordCounts(table.rules().lenient());
     }
 
     /** For the toolkit's own use: the test rows and the classes, as a saved run holds them. */
@@ -70,10 +79,11 @@ public record CsvTexts(Csv table, String column) implements TextSource {
     private Contents read() {
         TextRows rows = TableSources.withReader(
                 table.options(), table.dialect(), table.rules(), reader -> reader.readTexts(table.siteFiles(), column));
-        Notes.print(rows.name(), rows.notes());
-        return new Contents(
-                new Texts(rows.name(), rows.classes(), rows.clients(), examples(rows.train()), examples(rows.test())),
-                table.named(rows.inputs()));
+        List<Texts.Example> train = examples(rows.train()), test = examples(rows.test());
+        Texts texts = table.label() == null
+                ? Texts.unlabelled(rows.name(), rows.clients(), train, test)
+                : new Texts(rows.name(), rows.classes(), rows.clients(), train, test);
+        return new Contents(texts.noted(rows.notes()), table.named(rows.inputs()));
     }
 
     private static List<Texts.Example> examples(List<TextRows.Row> rows) {

@@ -5,6 +5,7 @@ import static grapevine.core.Records.require;
 import grapevine.base.internal.files.FileNames;
 import grapevine.base.internal.stored.Added;
 import grapevine.base.internal.stored.Transient;
+import grapevine.core.Records;
 import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.data.internal.formats.FileTree;
@@ -42,8 +43,8 @@ import java.util.stream.Stream;
  * <p>Unless you choose a size, images have 32 x 32 pixels, and pretrained and exported models read them at their own size.
  *
  * <p>PNG, JPEG, BMP, GIF and TIFF are read, with up to 64 million pixels and 256 MB. TIFF in CIELAB or with 32 bits per
- * channel is not. Images are resized by area averaging. Hidden files are ignored, a note names other files that are
- * left out, and a damaged image is refused.
+ * channel is not. Images are resized by area averaging. Hidden files are ignored, {@code load().notes()} names other
+ * files that are left out, and a damaged image is refused.
  *
  * @param folder with a folder per class, or with {@code train} and {@code test} or {@code val}
  * @param test another folder with a folder per class, for testing; null: none
@@ -54,6 +55,7 @@ import java.util.stream.Stream;
  * @param clients whether a folder per site lies above the classes; each site is a client
  * @param masks the folder with a mask for each image; null: the images have classes
  * @param testMasks the folder with the masks of {@code test}; null: they lie with the others
+ * @param exactClasses whether each folder is a class as it is named, whatever the names suggest
  * @param rules set by Grapevine when it opens a stored run whose data it would now read otherwise
  */
 public record ImageFolder(
@@ -66,6 +68,7 @@ public record ImageFolder(
         @Added("false") boolean clients,
         @Added Path masks,
         @Added Path testMasks,
+        @Added("false") boolean exactClasses,
         @Transient ReaderRules rules)
         implements Source {
     private static final int DEFAULT_SIZE = 32;
@@ -86,7 +89,7 @@ public record ImageFolder(
 
     /** In colour, at 32 x 32 pixels or the size of a pretrained model. */
     public ImageFolder(Path folder) {
-        this(folder, null, DEFAULT_SIZE, false, 0, false, false, null, null, null);
+        this(folder, null, DEFAULT_SIZE, false, 0, false, false, null, null, false, null);
     }
 
     /** As {@link #ImageFolder(Path)}, by the folder's name: {@code new ImageFolder("pets")}. */
@@ -96,7 +99,7 @@ public record ImageFolder(
 
     /** Tests on this folder, which is laid out like the training folder. */
     public ImageFolder test(Path test) {
-        return new ImageFolder(folder, test, size, gray, seed, thumbnails, clients, masks, testMasks, rules);
+        return Records.with(this, "test", test);
     }
 
     /**
@@ -110,22 +113,23 @@ public record ImageFolder(
 
     /** Resizes all images to a square of this side. */
     public ImageFolder size(int pixels) {
-        return new ImageFolder(folder, test, pixels, gray, seed, true, clients, masks, testMasks, rules);
+        return new ImageFolder(folder, test, pixels, gray, seed, true, clients, masks, testMasks, exactClasses, rules);
     }
 
     /** With true, pretrained models get 32 x 32 pixels too, as after {@code size(32)}; with false, no size is chosen. */
     public ImageFolder thumbnails(boolean thumbnails) {
-        return new ImageFolder(folder, test, DEFAULT_SIZE, gray, seed, thumbnails, clients, masks, testMasks, rules);
+        return new ImageFolder(
+                folder, test, DEFAULT_SIZE, gray, seed, thumbnails, clients, masks, testMasks, exactClasses, rules);
     }
 
     /** Gives images one channel instead of three. */
     public ImageFolder gray(boolean gray) {
-        return new ImageFolder(folder, test, size, gray, seed, thumbnails, clients, masks, testMasks, rules);
+        return Records.with(this, "gray", gray);
     }
 
     /** Draws another fifth for testing. */
     public ImageFolder seed(long seed) {
-        return new ImageFolder(folder, test, size, gray, seed, thumbnails, clients, masks, testMasks, rules);
+        return Records.with(this, "seed", seed);
     }
 
     /**
@@ -136,11 +140,20 @@ public record ImageFolder(
      * {@code test(folder)}, images at {@code folder/site/class} belong to that site. Those at {@code folder/class}
      * belong to no site, so {@code OwnTestScores} is then refused.
      *
-     * <p>You get a warning if the names of two classes are nearly the same, if they are two words for yes or for no, or
-     * if some sites number their classes while others name them.
+     * <p>Folders of different sites whose names differ only in case, accents, separators or leading zeros are one class.
+     * Other names that are nearly the same are refused, and so are two words for yes or for no, and sites that number
+     * their classes beside others that name them; see {@link #exactClasses(boolean)}.
      */
     public ImageFolder clients(boolean clients) {
-        return new ImageFolder(folder, test, size, gray, seed, thumbnails, clients, masks, testMasks, rules);
+        return Records.with(this, "clients", clients);
+    }
+
+    /**
+     * With true, each folder is a class exactly as it is named. You need this only if a folder is refused because its
+     * names suggest something else: sites, masks, test images, or two spellings of one class.
+     */
+    public ImageFolder exactClasses(boolean exactClasses) {
+        return Records.with(this, "exactClasses", exactClasses);
     }
 
     /**
@@ -151,14 +164,14 @@ public record ImageFolder(
      * <p>Words such as {@code _mask}, {@code _segmentation}, {@code _gt} or {@code img_} at either end of a name are
      * ignored. The background may also be transparent, and the object may have any one colour in all files. Soft edges
      * are thresholded at half. A mask has the size of its upright image. After resizing, a pixel belongs to the object
-     * if the object covers half of it, and a warning counts the objects that vanish.
+     * if the object covers half of it, and an object that would vanish keeps one pixel.
      *
      * <p>An image without a mask, a mask without an image, and masks with several classes are refused. For partitions
      * by label, an image's class is the size of its object: {@code empty}, {@code small}, {@code medium} or {@code
      * large}.
      */
     public ImageFolder masks(Path masks) {
-        return new ImageFolder(folder, test, size, gray, seed, thumbnails, clients, masks, testMasks, rules);
+        return Records.with(this, "masks", masks);
     }
 
     /**
@@ -172,7 +185,7 @@ public record ImageFolder(
 
     /** Takes the masks of {@link #test(Path)} from this folder. */
     public ImageFolder testMasks(Path testMasks) {
-        return new ImageFolder(folder, test, size, gray, seed, thumbnails, clients, masks, testMasks, rules);
+        return Records.with(this, "testMasks", testMasks);
     }
 
     /**
@@ -209,12 +222,13 @@ public record ImageFolder(
                 testMasks == null || (test != null && masks != null),
                 "testMasks(folder) needs test(folder) and masks(folder), got no " + (test == null ? "test" : "masks")
                         + "(folder)");
-        return FolderLayout.of(MaskPairs.imagesIn(folder, masks), test, clients, masks == null);
+        return FolderLayout.of(
+                MaskPairs.imagesIn(folder, masks), test, clients, masks == null, exactClasses || rules.lenient());
     }
 
     private RawExamples pixels(ImageListing part, Consumer<String> notes) {
         ImageEncoding encoding = new ImageEncoding(gray ? 1 : 3, size, size);
-        RawExamples examples = ImageFolderReader.read(FileTree.name(folder), part, encoding, notes);
+        RawExamples examples = ImageFolderReader.read(FileTree.name(folder), part, encoding, rules.lenient(), notes);
         if (size == DEFAULT_SIZE && ImageEncoding.longestSide(part.images()) > size)
             notes.accept("images are shrunk to 32 x 32 pixels here; size(pixels) keeps more of them");
         return examples;
@@ -224,15 +238,19 @@ public record ImageFolder(
         DatasetBuilder builder = new DatasetBuilder(this, FileTree.name(folder), Target.CLASSES, seed, rules);
         FolderLayout layout = layout();
         builder.stratify();
-        Dataset data = builder.build(
-                ImageListing.of(new ImageListing.Folders(folder, test, masks, testMasks), layout, builder::note)
+        Dataset data =
+                builder.build(ImageListing.of(
+                                new ImageListing.Folders(folder, test, masks, testMasks),
+                                layout,
+                                rules.lenient(),
+                                builder::note)
                         .stream()
                         .map(part -> reader.apply(part, builder::note))
                         .toList());
         if (masks == null && !layout.test().isEmpty())
             DatasetBuilder.requireTrained(
                     data, layout.test().size() == 1 ? layout.test().get(0).folder() : folder);
-        return Notes.print(clients ? withSites(data, layout.sites()) : data);
+        return clients ? withSites(data, layout.sites()) : data;
     }
 
     private static Dataset withSites(Dataset data, List<String> sites) {

@@ -8,6 +8,7 @@ import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.data.internal.formats.FileTree;
 import grapevine.data.internal.formats.LeafReader;
+import grapevine.data.internal.formats.LeftOutFiles;
 import grapevine.data.internal.formats.RawExamples;
 import grapevine.data.internal.images.ImageEncoding;
 import grapevine.data.internal.io.Memory;
@@ -33,7 +34,8 @@ import java.util.Set;
  *
  * <p>Users become clients in the order of {@code user_data}, and each is tested on the test examples of all chosen
  * users. Labels that are whole numbers below 1,000 are classes by default. 784 features are an image of 28 x 28 pixels.
- * A text of fixed length becomes ASCII codes, for a model with an embedding. Files may be compressed as {@code .gz}.
+ * A text of fixed length becomes ASCII codes, for a model with an embedding, and other letters are refused.
+ * Files or folders called test, or else val, are for testing. Files may be compressed as {@code .gz}.
  *
  * @param path a JSON file, a folder of them, or a folder with such folders {@code train} and {@code test}
  * @param test another file or folder, for testing; null: none
@@ -113,21 +115,21 @@ public record Leaf(
 
     @Override
     public Dataset load() {
-        List<List<Path>> found = LeafReader.files(path);
+        List<List<Path>> found = LeafReader.files(path, rules.lenient());
         List<List<Path>> files = test == null ? found : List.of(found.get(0), LeafReader.jsonFiles(test));
         return Memory.recall(
                 List.of(
                         this,
                         files.stream().map(FileTree::state).toList(),
                         images == null ? "" : FileTree.state(images)),
-                () -> Notes.print(read(files)));
+                () -> read(files));
     }
 
     private Dataset read(List<List<Path>> files) {
         String name = FileTree.name(path);
         List<String> notes = new ArrayList<>();
         int most = users == 0 ? Integer.MAX_VALUE : users;
-        LeafReader training = new LeafReader(name, images, imageSize, notes::add);
+        LeafReader training = new LeafReader(name, images, imageSize, rules.lenient(), notes::add);
         training.read(files.get(0), user -> true, most);
         List<String> clients = training.users();
         require(
@@ -135,7 +137,7 @@ public record Leaf(
                 "users(count) needs at most the " + clients.size() + " users of " + name + ", got " + users);
         List<RawExamples> parts = new ArrayList<>(List.of(training.examples(clients)));
         if (files.size() == 2) {
-            LeafReader testing = new LeafReader(name, images, imageSize, notes::add);
+            LeafReader testing = new LeafReader(name, images, imageSize, rules.lenient(), notes::add);
             if (users > 0) testing.read(files.get(1), Set.copyOf(clients)::contains, most);
             if (testing.users().isEmpty()) testing.read(files.get(1), user -> true, most); // LEAF can split by user
             parts.add(testing.examples(clients));
@@ -146,6 +148,9 @@ public record Leaf(
         DatasetBuilder builder =
                 new DatasetBuilder(this, name, target == Target.AUTO && whole ? Target.CLASSES : target, seed, rules);
         notes.forEach(builder::note);
+        new LeftOutFiles(List.of(path), files.stream().flatMap(List::stream).toList())
+                .note()
+                .ifPresent(builder::note);
         return builder.build(parts).clients(clients);
     }
 
@@ -155,6 +160,6 @@ public record Leaf(
 
     List<Coupling> couplings() {
         return DatasetBuilder.couplings(
-                load(), test != null || LeafReader.files(path).size() == 2, "call test(file)");
+                load(), test != null || LeafReader.files(path, rules.lenient()).size() == 2, "call test(file)");
     }
 }

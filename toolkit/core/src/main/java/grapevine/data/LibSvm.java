@@ -94,7 +94,7 @@ public record LibSvm(
     public Dataset load() {
         List<Path> files =
                 Stream.concat(Stream.of(train), test.stream()).map(LibSvm::find).toList();
-        return Memory.recall(List.of(this, FileTree.state(files)), () -> Notes.print(read(files)));
+        return Memory.recall(List.of(this, FileTree.state(files)), () -> read(files));
     }
 
     private Dataset read(List<Path> files) {

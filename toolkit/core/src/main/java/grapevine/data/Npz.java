@@ -3,6 +3,7 @@ package grapevine.data;
 import static grapevine.core.Records.require;
 
 import grapevine.base.internal.files.FileNames;
+import grapevine.base.internal.stored.Added;
 import grapevine.base.internal.stored.Transient;
 import grapevine.core.Quoted;
 import grapevine.core.WholeFile;
@@ -54,9 +55,11 @@ import java.util.Set;
  * @param arrays the names of the features and labels, and perhaps of those for testing; empty: the usual names
  * @param target what the labels mean
  * @param seed of the split, if there are no test arrays
+ * @param padding the label of tokens that are padding, besides -100 and -1; null: none was named
  * @param rules set by Grapevine when it opens a stored run whose data it would now read otherwise
  */
-public record Npz(Path file, List<String> arrays, Target target, long seed, @Transient ReaderRules rules)
+public record Npz(
+        Path file, List<String> arrays, Target target, long seed, @Added Integer padding, @Transient ReaderRules rules)
         implements Source {
 
     /**
@@ -78,7 +81,7 @@ public record Npz(Path file, List<String> arrays, Target target, long seed, @Tra
 
     /** With the usual names of arrays. */
     public Npz(Path file) {
-        this(file, List.of(), Target.AUTO, 0, null);
+        this(file, List.of(), Target.AUTO, 0, null, null);
     }
 
     /** As {@link #Npz(Path)}, by the file's name: {@code new Npz("own.npz")}. */
@@ -88,30 +91,46 @@ public record Npz(Path file, List<String> arrays, Target target, long seed, @Tra
 
     /** Reads only these arrays: features and labels, then perhaps test features and test labels. */
     public Npz arrays(String... names) {
-        return new Npz(file, names == null ? null : Arrays.asList(names), target, seed, rules);
+        return new Npz(file, names == null ? null : Arrays.asList(names), target, seed, padding, rules);
     }
 
     /** Says whether the labels are classes or numbers to predict. */
     public Npz target(Target target) {
-        return new Npz(file, arrays, target, seed, rules);
+        return new Npz(file, arrays, target, seed, padding, rules);
     }
 
     /** Draws another fifth for testing. */
     public Npz seed(long seed) {
-        return new Npz(file, arrays, target, seed, rules);
+        return new Npz(file, arrays, target, seed, padding, rules);
+    }
+
+    /**
+     * Names the label of tokens that count in no loss and no score. You need it if a class stands only at the start or
+     * end of rows: {@code padding(0)} says that the class 0 is padding, and {@code padding(-100)} that no class is.
+     */
+    public Npz padding(int label) {
+        return new Npz(file, arrays, target, seed, label, rules);
     }
 
     @Override
     public Dataset load() {
-        return Memory.recall(List.of(this, FileTree.state(List.of(file))), () -> Notes.print(read()));
+        return Memory.recall(List.of(this, FileTree.state(List.of(file))), this::read);
     }
 
     private Dataset read() {
         DatasetBuilder builder = new DatasetBuilder(this, FileTree.name(file), target, seed, rules);
         NpzFile npz = new NpzFile(file, builder::note);
         boolean tokens = npz.labelPerStep(arrays).filter(this::areTokens).isPresent();
+        require(tokens || padding == null, "padding(label) needs a class per token, got other labels; leave it out");
         if (tokens) builder.perToken();
         List<RawExamples> parts = npz.examples(arrays, tokens);
+        if (tokens) {
+            LabelRows rows = new LabelRows(
+                    parts.stream().map(RawExamples::numbers).toList(),
+                    parts.get(0).shape().get(0));
+            if (padding != null) rows.markPadding(padding);
+            else if (!rules.lenient()) rows.requireNoFiller(FileTree.name(file));
+        }
         if (arrays.isEmpty()) {
             builder.nameClasses(npz.classes());
             if (!npz.unused().isEmpty())

@@ -2,23 +2,24 @@ package grapevine.data;
 
 import static grapevine.core.Records.require;
 
-import grapevine.base.internal.files.NaturalOrder;
+import grapevine.base.internal.stored.Added;
+import grapevine.base.internal.stored.Transient;
+import grapevine.core.Records;
 import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.coupling.DeclaredCouplings;
+import grapevine.data.internal.formats.FileTree;
 import grapevine.data.internal.io.Memory;
-import grapevine.data.internal.io.Reading;
-import java.io.IOException;
+import grapevine.data.internal.tables.loading.ReaderRules;
+import grapevine.data.internal.tables.loading.SiteFiles;
+import grapevine.data.internal.text.PlainTextReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.Map;
 
 /**
- * Plain texts of your own in UTF-8: one file, or a folder with a .txt file for each client. They need no labels, so they
+ * Plain texts of your own: one file, or a folder with a file or a subfolder for each client. They need no labels, so they
  * suit a language model; for other models, the class of a text is its client.
  *
  * <pre>{@code
@@ -27,117 +28,119 @@ import java.util.stream.Stream;
  * }</pre>
  *
  * <p>Each paragraph is a text, or each line if the file has fewer than five paragraphs. If it has too few lines as well, as
- * text8 has, they are cut between words into texts of about 500 characters.
- * The last texts of a file, at least a fifth of its characters, are for testing. A file that has changed is read again.
+ * text8 has, they are cut between words into texts of about 500 characters. Without test files, the last texts of a
+ * client, at least a fifth of its characters, are for testing. A file that has changed is read again.
  *
- * <p>A single file is dealt at random to any number of clients. Its classes are up to ten consecutive parts, each of which
- * ends with its test texts, and {@code dirichlet(alpha)} gives the clients different parts.
+ * <p>A single file, or one such as {@code train.txt} beside {@code test.txt}, is dealt at random to any number of clients.
+ * Its classes are up to ten consecutive parts, and {@code dirichlet(alpha)} gives the clients different parts.
+ *
+ * <p>In a folder, files that end in txt, text, md, markdown, rst, raw or tokens are read, also with {@code .gz}, except
+ * for those such as a README or a licence. {@code texts().notes()} names the others. For JSON Lines and other tables,
+ * use {@link Csv#texts}.
  *
  * @param folder has the files, or is the only one; the clients are numbered in the order of their names
+ * @param test the file or folder of the test texts; null: none
+ * @param files patterns that choose the files of a folder; empty: its texts
+ * @param pairs whether a name such as test.txt or ptb.valid.txt marks test texts
+ * @param rules set by Grapevine when it opens a stored run whose data it would now read otherwise
  */
-public record TextFiles(Path folder) implements TextSource {
-    private static final String EXTENSION = ".txt", NEEDS = "TextFiles(folder) needs ";
-    private static final int MIN_PARAGRAPHS = 5, MAX_SECTIONS = 10, TEXTS_PER_SECTION = 10;
-    private static final int LONGEST_PIECE = 500; // characters
-    private static final Pattern PIECE = Pattern.compile(
-            "(?s).{" + LONGEST_PIECE / 2 + "," + LONGEST_PIECE + "}(?:\\s|\\z)|.{1," + LONGEST_PIECE + "}");
-    private static final int COPIES = 16; // bytes of memory for each byte of text
+public record TextFiles(
+        Path folder,
+        @Added Path test,
+        @Added("[]") List<String> files,
+        @Added("true") boolean pairs,
+        @Transient ReaderRules rules)
+        implements TextSource {
 
+    /** Checks the values; the files are read by {@link #texts}. */
     public TextFiles {
-        require(folder != null, NEEDS + "a folder, got null");
+        rules = ReaderRules.orUsual(rules);
+        require(folder != null, "TextFiles(folder) needs a folder, got null");
+        files = SiteFiles.checked(files);
+    }
+
+    /** The texts in a folder, or in one file. */
+    public TextFiles(Path folder) {
+        this(folder, null, List.of(), true, null);
+    }
+
+    /** Tests on this file, or on a folder with a file or subfolder for each client. */
+    public TextFiles test(Path file) {
+        return Records.with(this, "test", TableSources.given("test(file)", file));
+    }
+
+    /**
+     * Chooses the files of a folder by patterns such as {@code *.java}. A pattern with a slash reaches into subfolders.
+     * A file whose whole name you give here is plain text, even if it looks like a table.
+     *
+     * @throws IllegalArgumentException if a pattern is no glob
+     */
+    public TextFiles files(String... patterns) {
+        return Records.with(this, "files", TableSources.and(files, patterns));
+    }
+
+    /** Whether the names of files and folders mark test texts, as in {@link Csv#pairs(boolean)}. If not, each is a client. */
+    public TextFiles pairs(boolean pair) {
+        return Records.with(this, "pairs", pair);
     }
 
     /**
      * Reads the files, or returns the texts from memory.
      *
-     * @throws IllegalArgumentException without a file, or if one has too few lines or is not UTF-8, or all are too large
+     * @throws IllegalArgumentException without a file, or if one has too few lines or is a table, or all are too large
      * @throws java.io.UncheckedIOException if the folder or a file cannot be read
      */
     @Override
     public Texts texts() {
-        try {
-            List<Path> files = files();
-            require(!files.isEmpty(), NEEDS + "a .txt file, got none in " + folder);
-            long bytes = 0,
-                    most = Math.min(Integer.MAX_VALUE / 2, Runtime.getRuntime().maxMemory() / COPIES);
-            for (Path file : files) bytes += Files.size(file);
-            require(
-                    bytes <= most,
-                    NEEDS + "at most " + most + " bytes of text, got " + bytes
-                            + "; take less, or give Java more memory with -Xmx");
-            return Memory.recall(List.of(this, files.stream().map(Csv::state).toList()), () -> read(files));
-        } catch (IOException e) {
-            throw Reading.unreadable(folder, e);
-        }
-    }
-
-    private List<Path> files() throws IOException {
-        if (Files.isRegularFile(folder)) return List.of(folder);
-        try (Stream<Path> all = Files.list(folder)) {
-            return all.filter(file -> name(file).matches("(?is)[^.~].*\\.txt"))
-                    .sorted(Comparator.comparing(TextFiles::client, NaturalOrder.comparator())
-                            .thenComparing(TextFiles::name))
-                    .toList();
-        }
-    }
-
-    private static String name(Path path) {
-        return String.valueOf(path.toAbsolutePath().normalize().getFileName());
-    }
-
-    private static String client(Path file) {
-        return name(file).substring(0, name(file).length() - EXTENSION.length());
-    }
-
-    private Texts read(List<Path> files) {
-        if (files.size() > 1)
-            return Texts.byAuthor(
-                    name(folder),
-                    files.stream().map(TextFiles::client).toList(),
-                    files.stream().map(file -> parts(file, 2)).toList(),
-                    true);
-        List<String> all = parts(files.get(0), 4), names = new ArrayList<>();
-        List<List<String>> sections = new ArrayList<>();
-        long size = all.size(), count = Math.max(2, Math.min(MAX_SECTIONS, size / TEXTS_PER_SECTION));
-        for (int k = 0; k < count; k++) {
-            names.add("part " + (k + 1));
-            sections.add(all.subList((int) (k * size / count), (int) ((k + 1) * size / count)));
-        }
-        return Texts.byAuthor(name(folder), names, sections, false);
-    }
-
-    private static List<String> parts(Path file, int least) {
-        List<String> lines = Reading.text(file, name(file)).lines().toList(), paragraphs = new ArrayList<>();
-        int first = 0;
-        for (int k = 0; k <= lines.size(); k++) {
-            if (k < lines.size() && !lines.get(k).isBlank()) continue;
-            if (k > first) paragraphs.add(String.join("\n", lines.subList(first, k)));
-            first = k + 1;
-        }
-        List<String> parts = paragraphs.size() >= MIN_PARAGRAPHS
-                ? paragraphs
-                : lines.stream().filter(line -> !line.isBlank()).toList();
-        String got = parts.size() + " with "
-                + parts.stream().mapToLong(part -> part.strip().length()).sum() + " characters";
-        if (parts.size() < least)
-            parts = parts.stream()
-                    .flatMap(line -> PIECE.matcher(line).results().map(MatchResult::group))
-                    .filter(piece -> !piece.isBlank())
-                    .toList();
-        require(
-                parts.size() >= least,
-                name(file) + " needs at least " + least + " lines or " + least * LONGEST_PIECE
-                        + " characters, some of them for testing, got " + got);
-        return parts;
+        SiteFiles found = siteFiles();
+        return Memory.recall(List.of(this, FileTree.state(found.all())), () -> {
+            List<String> notes = found.requireTexts();
+            return read(found).noted(notes);
+        });
     }
 
     @Override
+    public Dataset load() {
+        return texts().wordCounts(rules.lenient());
+    }
+
+    private SiteFiles siteFiles() {
+        return SiteFiles.ofTexts(folder, test, files, pairs, rules);
+    }
+
+    private Texts read(SiteFiles found) {
+        PlainTextReader reader = new PlainTextReader(
+                found.all(),
+                file -> rules.lenient()
+                        || files.stream().anyMatch(name -> ("/" + name).endsWith("/" + FileTree.name(file))));
+        String name = FileTree.name(folder);
+        Map<String, List<Path>> sites = found.bySite(false);
+        List<String> clients = found.namesSites() ? List.copyOf(sites.keySet()) : List.of();
+        if (found.hasTests())
+            return Texts.unlabelled(
+                    name, clients, examples(reader, sites, clients), examples(reader, found.bySite(true), clients));
+        if (clients.isEmpty()) return Texts.inParts(name, reader.read(found.all(), 4));
+        return Texts.byAuthor(
+                name,
+                clients,
+                sites.values().stream().map(own -> reader.read(own, 2)).toList(),
+                true);
+    }
+
+    private static List<Texts.Example> examples(
+            PlainTextReader reader, Map<String, List<Path>> sites, List<String> clients) {
+        List<Texts.Example> examples = new ArrayList<>();
+        sites.forEach((site, own) -> {
+            int client = clients.indexOf(site);
+            for (String text : reader.read(own, 1)) examples.add(new Texts.Example(text, 0, client));
+        });
+        return examples;
+    }
+
+    /** A saved experiment prints without its files, and then counts as one of clients. */
+    @Override
     public Partition partition() {
-        try {
-            return files().size() == 1 ? new Iid() : new ByClient();
-        } catch (IOException elsewhere) { // a saved experiment prints without its files
-            return new ByClient();
-        }
+        return Files.exists(folder) && !siteFiles().namesSites() ? new Iid() : new ByClient();
     }
 
     static {
@@ -145,9 +148,8 @@ public record TextFiles(Path folder) implements TextSource {
     }
 
     List<Coupling> couplings() {
-        return List.of(new Coupling(
-                Coupling.Kind.WITHIN_CLIENT,
-                "the test split of TextFiles",
-                "use a Csv with test(file) and texts(column)"));
+        return siteFiles().hasTests()
+                ? List.of()
+                : List.of(new Coupling(Coupling.Kind.WITHIN_CLIENT, "the test split of TextFiles", "call test(file)"));
     }
 }

@@ -1,9 +1,5 @@
 package grapevine.data;
 
-import grapevine.data.internal.io.Memory;
-import grapevine.data.internal.text.WordCounts;
-import java.util.List;
-
 /**
  * A source of texts, such as {@link Banking77}. A pretrained model reads {@link #texts()}; without one, each text
  * becomes counts of its words.
@@ -20,10 +16,6 @@ public interface TextSource extends Source {
     /** Counts the words of each text in 1,024 features, among which a hash function divides all words. */
     @Override
     default Dataset load() {
-        Texts texts = texts();
-        return Memory.recall(
-                texts,
-                List.of(),
-                () -> texts.dataset(WordCounts.of(texts.trainTexts()), WordCounts.of(texts.testTexts())));
+        return texts().wordCounts(false);
     }
 }

@@ -2,11 +2,16 @@ package grapevine.data;
 
 import static grapevine.core.Records.require;
 
+import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.text.OriginalTexts;
+import grapevine.data.internal.text.WordCounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Texts for training and testing, each with a class and perhaps a client.
@@ -21,8 +26,16 @@ import java.util.stream.Collectors;
  * @param clients the names of the clients that the texts come from; empty if unknown
  * @param train the texts that are split among the clients
  * @param test the texts that all clients are evaluated on
+ * @param notes what the reader has done, such as the files that it left out
  */
-public record Texts(String name, List<String> classes, List<String> clients, List<Example> train, List<Example> test) {
+public record Texts(
+        String name,
+        List<String> classes,
+        List<String> clients,
+        List<Example> train,
+        List<Example> test,
+        List<String> notes) {
+    private static final int MOST_PARTS = 10, TEXTS_PER_PART = 10;
 
     /**
      * One text.
@@ -53,11 +66,17 @@ public record Texts(String name, List<String> classes, List<String> clients, Lis
         clients = copy(name, "clients", clients);
         train = copy(name, "training texts", train);
         test = copy(name, "test texts", test);
+        notes = copy(name, "notes", notes);
         require(
                 !train.isEmpty() && !test.isEmpty(),
                 name + " needs texts for training and testing, got " + train.size() + " and " + test.size());
         for (Example example : train) check(name, example, classes.size(), clients.isEmpty() ? -1 : 0, clients.size());
         for (Example example : test) check(name, example, classes.size(), -1, clients.size());
+    }
+
+    /** Texts without notes. */
+    public Texts(String name, List<String> classes, List<String> clients, List<Example> train, List<Example> test) {
+        this(name, classes, clients, train, test, List.of());
     }
 
     /**
@@ -77,6 +96,55 @@ public record Texts(String name, List<String> classes, List<String> clients, Lis
                 (k < first ? train : test).add(new Example(own.get(k), i, clients ? i : -1));
         }
         return new Texts(name, authors, clients ? authors : List.of(), train, test);
+    }
+
+    /** The texts of one author, whose classes are consecutive parts, each of which ends with its test texts. */
+    static Texts inParts(String name, List<String> all) {
+        List<String> names = parts(all.size());
+        long size = all.size(), count = names.size();
+        List<List<String>> parts = IntStream.range(0, names.size())
+                .mapToObj(k -> all.subList((int) (k * size / count), (int) ((k + 1) * size / count)))
+                .toList();
+        return byAuthor(name, names, parts, false);
+    }
+
+    private static List<String> parts(int texts) {
+        return IntStream.rangeClosed(1, Math.max(2, Math.min(MOST_PARTS, texts / TEXTS_PER_PART)))
+                .mapToObj(k -> "part " + k)
+                .toList();
+    }
+
+    /** Texts that are split, and have no labels. Their class is their client if all have one, or else a consecutive part. */
+    static Texts unlabelled(String name, List<String> clients, List<Example> train, List<Example> test) {
+        boolean byClient = clients.size() > 1 && test.stream().allMatch(example -> example.client() >= 0);
+        List<String> classes = byClient ? clients : parts(train.size());
+        UnaryOperator<List<Example>> labelled = all -> IntStream.range(0, all.size())
+                .mapToObj(k -> new Example(
+                        all.get(k).text(),
+                        byClient ? all.get(k).client() : (int) ((long) k * classes.size() / all.size()),
+                        all.get(k).client()))
+                .toList();
+        String note = "the texts have no labels, so their class is their " + (byClient ? "client" : "position");
+        return new Texts(name, classes, clients, labelled.apply(train), labelled.apply(test), List.of(note));
+    }
+
+    /** The same texts with these notes before their own. */
+    Texts noted(List<String> lines) {
+        return new Texts(
+                name,
+                classes,
+                clients,
+                train,
+                test,
+                Stream.concat(lines.stream(), notes.stream()).toList());
+    }
+
+    /** See {@link TextSource#load} and {@link WordCounts#of(List, boolean)}. */
+    Dataset wordCounts(boolean lenient) {
+        return Memory.recall(
+                this,
+                List.of(lenient),
+                () -> dataset(WordCounts.of(trainTexts(), lenient), WordCounts.of(testTexts(), lenient)));
     }
 
     private static <T> List<T> copy(String name, String what, List<T> list) {
@@ -141,7 +209,8 @@ public record Texts(String name, List<String> classes, List<String> clients, Lis
     public Dataset dataset(float[] trainFeatures, float[] testFeatures) {
         Samples training = samples(train, trainFeatures);
         return new Dataset(name, List.of(training.width()), classes, training, samples(test, testFeatures))
-                .clients(clients);
+                .clients(clients)
+                .notes(notes);
     }
 
     private static Samples samples(List<Example> examples, float[] features) {

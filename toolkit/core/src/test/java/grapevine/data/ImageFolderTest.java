@@ -7,7 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.core.Records;
+import grapevine.data.internal.formats.ImageFolderReader;
 import grapevine.data.internal.images.ImageEncoding;
+import grapevine.data.internal.tables.loading.ReaderRules;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,6 +21,8 @@ import java.util.zip.CRC32;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ImageFolderTest {
     @TempDir
@@ -45,7 +50,7 @@ class ImageFolderTest {
         assertArrayEquals(new int[] {0, 0, 1}, data.test().labels());
         for (int i = 0; i < 12; i++)
             assertEquals(data.train().labels()[i], data.train().features()[3 * i], 1e-6);
-        assertEquals(List.of("files that are left out: README"), data.notes());
+        assertEquals(List.of("left out README"), data.notes());
         assertEquals(
                 List.of(1, 32, 32), new ImageFolder(folder).gray(true).load().shape());
     }
@@ -93,6 +98,43 @@ class ImageFolderTest {
                         .checksum());
         images("val/c", 0, 1);
         refused("val needs the labels of the training folder, a b, got c", new ImageFolder(folder).size(1)::load);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', test/, val/", "seg_train/, seg_test/, ", "training_set/, test_set/, ", "train/, Validation Data/, "
+    })
+    void markedTestImagesAreNeverTrainedOn(String train, String test, String unused) throws IOException {
+        for (String name : List.of("a", "b")) {
+            images(train + name, 0, 3);
+            images(test + name, 255, 1);
+            if (unused != null) images(unused + name, 128, 2);
+        }
+        ImageFolder source = new ImageFolder(folder).size(1);
+        for (ImageFolder named : List.of(source, source.test(folder.resolve(test)))) {
+            Dataset data = named.load();
+            assertEquals(List.of("a", "b"), data.classes());
+            assertEquals(6, data.train().size());
+            assertArrayEquals(new float[] {1, 0, 0, 1, 0, 0}, data.test().features(), 1e-6f);
+        }
+    }
+
+    @Test
+    void partsWithinTheClassesAreRefused() throws IOException {
+        for (String path : List.of("a/train", "a/test", "b/train", "b/test")) images(path, 0, 3);
+        ImageFolder source = new ImageFolder(folder).size(1);
+        assertTrue(refusal(source::load).contains("move the images to train/class and test/class"));
+        ImageFolder stored = Records.with(source, "rules", Records.with(ReaderRules.USUAL, "lenient", true));
+        assertEquals(source.exactClasses(true).load().checksum(), stored.load().checksum());
+    }
+
+    @Test
+    void eachImageToPredictGetsAnAnswerOrTheFolderIsRefused() throws IOException {
+        images("new", 0, 2);
+        for (String other : List.of("new/0.dng", "new/notes.txt")) Files.writeString(folder.resolve(other), "x");
+        assertEquals(2, ImageFolderReader.toPredict("predict(file)", folder).size());
+        Files.writeString(folder.resolve("new/2.dcm"), "x");
+        assertTrue(refusal(() -> ImageFolderReader.toPredict("predict(file)", folder))
+                .contains("got new/2.dcm"));
     }
 
     @Test

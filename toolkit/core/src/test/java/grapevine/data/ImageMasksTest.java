@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Experiment;
 import grapevine.Run;
+import grapevine.core.Records;
+import grapevine.data.internal.tables.loading.ReaderRules;
 import java.awt.image.BufferedImage;
 import java.awt.image.IndexColorModel;
 import java.io.IOException;
@@ -134,9 +136,7 @@ class ImageMasksTest {
         pairs("images/#.png", "masks/#.png", 1, 7);
         Files.writeString(folder.resolve("masks/boxes.json"), "{}");
         ImageFolder source = source("images", "masks");
-        assertEquals(
-                List.of("files that are left out: masks/boxes.json"),
-                source.load().notes());
+        assertEquals(List.of("left out masks/boxes.json"), source.load().notes());
         Files.move(folder.resolve("masks/2.png"), folder.resolve("masks/two.png"));
         assertTrue(refusal(source::load)
                 .endsWith("two.png, and no mask for images/2.png; name the mask of 7.jpg 7.png or 7_mask.png"));
@@ -169,13 +169,21 @@ class ImageMasksTest {
     }
 
     @Test
-    void lostObjectsAndMasksThatAreReadAsAClassGetAWarning() throws IOException {
+    void aSmallObjectKeepsAPixelAndMasksAreNoClass() throws IOException {
         pairs("images/#.png", "masks/#.png", 1, 7);
+        ImageFolder small = source("", "").size(2),
+                stored = Records.with(small, "rules", Records.with(ReaderRules.USUAL, "lenient", true));
         assertEquals(
-                List.of(
-                        "warning: 3 of 6 masks become empty at 2 x 2 pixels; a larger size(pixels) keeps their objects"),
-                source("", "").size(2).load().notes());
-        assertTrue(new ImageFolder(folder).size(2).load().notes().get(0).contains("call masks(folder)"));
+                List.of("the objects of 3 of 6 masks are smaller than a pixel at 2 x 2 pixels, and keep one"),
+                small.load().notes());
+        assertEquals(List.of(3 * 2 + 3, 3 * 2), List.of(marked(small.load()), marked(stored.load())));
+        assertTrue(refusal(new ImageFolder(folder).size(2)::load).contains("call masks(folder)"));
+    }
+
+    private static int marked(Dataset data) {
+        int count = 0;
+        for (Samples part : List.of(data.train(), data.test())) for (byte pixel : part.masks()) count += pixel;
+        return count;
     }
 
     @Test

@@ -89,12 +89,15 @@ class ImageSitesTest {
     }
 
     @Test
-    void theNoteNamesTheOptionAndEachSiteIsTestedOnItsOwnImages() throws IOException {
+    void theRefusalNamesTheOptionAndEachSiteIsTestedOnItsOwnImages() throws IOException {
         images(3, "east/dark", "east/light", "north/dark", "west/dark", "west/light");
+        refused(
+                "ImageFolder needs a folder per class, got east, north, west, which have the folders dark, light in common;"
+                        + " call clients(true) if they are sites, or call exactClasses(true) if they are classes",
+                new ImageFolder(folder).size(1)::load);
         assertEquals(
-                List.of("images in folders below east, north, west belong to these classes; if these are sites,"
-                        + " clients(true) makes each a client, and its folders the classes"),
-                new ImageFolder(folder).size(1).load().notes());
+                List.of("east", "north", "west"),
+                new ImageFolder(folder).size(1).exactClasses(true).load().classes());
         Experiment ring = Experiment.ring(3).data(sites("")).model("softmax").metric(new OwnTestScores());
         assertArrayEquals(new int[][] {{2, 2}, {2, 0}, {2, 2}}, ring.labels());
         try (Run run = ring.corruption(new JpegNoise(1, 0.5)).run(0)) {
@@ -103,26 +106,27 @@ class ImageSitesTest {
     }
 
     @Test
-    void otherSpellingsOfAClassGetAWarningAndOtherClassesDoNot() throws IOException {
-        String same = "Cat=cat dog=dogs tumor=tumour no_finding=No-Finding 01=1 yes=Y melanoma=melnaoma";
+    void spellingsOfAClassAreMergedSimilarNamesAreRefusedAndOtherClassesStay() throws IOException {
+        String same = "Cat=cat no_finding=No-Finding 01=1", similar = "dog=dogs tumor=tumour yes=Y melanoma=melnaoma";
         String different = "cat=dog typical=atypical normal=abnormal stage_ii=stage_iii class1=class2 mouse=house"
                 + " A+=A- grade_a=grade_b 1.5=15 -1=1";
         int trial = 0;
-        for (String pair : (same + " " + different).split(" ", -1)) {
+        for (String pair : String.join(" ", same, similar, different).split(" ", -1)) {
             List<String> names = List.of(pair.split("=", -1));
             trial++;
-            images(3, trial + "/east/" + names.get(0), trial + "/west/" + names.get(1));
-            assertEquals(
-                    same.contains(pair) ? 1 : 0,
-                    sites("" + trial).load().notes().size(),
-                    pair);
+            images(3, trial + "/east/" + names.get(0), trial + "/west/" + names.get(1), trial + "/west/other");
+            ImageFolder source = sites("" + trial);
+            if (similar.contains(pair))
+                assertTrue(refusal(source::load).endsWith("exactClasses(true) if they do not"), pair);
+            else
+                assertEquals(
+                        same.contains(pair) ? 2 : 3, source.load().classes().size(), pair);
+            assertEquals(3, source.exactClasses(true).load().classes().size(), pair);
         }
-        assertEquals(
-                List.of("warning: Cat (at east) and cat (at west) are two classes; if they mean the same, give their"
-                        + " folders one name"),
-                sites("1").load().notes());
         images(2, "n/east/0", "n/east/1", "n/west/benign", "n/west/malignant");
-        assertTrue(sites("n").load().notes().get(0).contains("numbers at east and names at west"));
+        assertTrue(refusal(sites("n")::load).contains("numbers at east and names at west"));
+        images(2, "t/east/a", "t/west/b", "t/west_test/b");
+        assertTrue(refusal(sites("t")::load).contains("west_test, which is named like test images"));
     }
 
     @Test
@@ -133,12 +137,9 @@ class ImageSitesTest {
         Files.createDirectories(folder.resolve("west/train/b"));
         assertEquals(
                 List.of(
-                        "folders that are left out: east/val, south, west/train/b",
-                        "files that are left out: README, east/sites.csv, west/train/a/1.dcm",
+                        "left out README, east/sites.csv, east/val/, south/, west/train/a/1.dcm, west/train/b/",
                         "there are no test rows of west, so scores by site leave it out"),
                 sites("").load().notes());
-        for (int k = 10; k < 20; k++) Files.writeString(folder.resolve("west/train/a/" + k + ".xml"), "x");
-        assertTrue(sites("").load().notes().get(1).endsWith("14.xml and 5 more: 5 .xml"));
     }
 
     @Test

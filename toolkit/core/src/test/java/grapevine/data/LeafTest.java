@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Experiment;
+import grapevine.core.Records;
 import grapevine.data.internal.images.ImageEncoding;
+import grapevine.data.internal.tables.loading.ReaderRules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +50,21 @@ class LeafTest {
         assertArrayEquals(
                 new float[] {6},
                 new Leaf(folder).users(1).test(strangers).load().test().features());
+    }
+
+    @Test
+    void filesThatAreNamedForTestingAreNotTrainedOn() throws IOException {
+        file("all_train_9.json", "'a': {'x': [1, 2, 3, 4, 5], 'y': [0, 1, 0, 1, 0]}");
+        file("all_test_9.json", "'b': {'x': [6], 'y': [1]}");
+        file("all_val_9.json", "'c': {'x': [7], 'y': [1]}");
+        Dataset data = new Leaf(folder).load();
+        assertEquals(List.of("a"), data.clients());
+        assertArrayEquals(new float[] {6}, data.test().features());
+        assertEquals(List.of("left out all_val_9.json"), data.notes());
+        ReaderRules stored = Records.with(ReaderRules.USUAL, "lenient", true);
+        assertEquals(
+                List.of("b", "a", "c"),
+                Records.with(new Leaf(folder), "rules", stored).load().clients());
     }
 
     @Test
@@ -108,6 +125,8 @@ class LeafTest {
                         "got a list of texts",
                         "'u': {'x': [1], 'y': [0]}, 'u': {}",
                         "needs each user once",
+                        "'u': {'x': ['да'], 'y': [0]}",
+                        "needs the letters of ASCII in x, got да",
                         "'u': {",
                         "the end of the file",
                         "",

@@ -4,9 +4,12 @@ import static grapevine.fixtures.Refusals.refusal;
 import static grapevine.fixtures.Refusals.refused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Experiment;
+import grapevine.core.Records;
+import grapevine.data.internal.tables.loading.ReaderRules;
 import grapevine.fixtures.NpzFiles;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -103,14 +106,21 @@ class NpzLabelsTest {
     }
 
     @Test
-    void aClassThatLooksLikePaddingGetsAWarning() {
-        String warning = "warning: the class 0 stands only at the start or end of rows";
-        assertTrue(rows(6, 6, k -> k % 6 > 1 + k / 6 % 4 ? 0 : 1 + k % 5)
-                .load()
-                .notes()
-                .toString()
-                .contains(warning));
-        assertFalse(rows(6, 6, k -> k % 5).load().notes().toString().contains("warning"));
+    void aClassThatLooksLikePaddingMustBeDeclared() {
+        Npz tags = rows(6, 6, k -> k % 6 > 1 + k / 6 % 4 ? 0 : 1 + k % 5);
+        assertTrue(refusal(tags::load).endsWith("call padding(0) if it is padding, or padding(-100) if it is a class"));
+        String padded = tags.padding(0).load().checksum(),
+                kept = tags.padding(-100).load().checksum();
+        assertEquals(
+                kept,
+                Records.with(tags, "rules", Records.with(ReaderRules.USUAL, "lenient", true))
+                        .load()
+                        .checksum());
+        assertNotEquals(kept, padded);
+        assertEquals(
+                padded,
+                rows(6, 6, k -> k % 6 > 1 + k / 6 % 4 ? -100 : 1 + k % 5).load().checksum());
+        assertFalse(rows(6, 6, k -> k % 5).load().notes().toString().contains("padding"));
     }
 
     @Test

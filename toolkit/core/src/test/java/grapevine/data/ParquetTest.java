@@ -57,14 +57,10 @@ class ParquetTest {
     }
 
     @Test
-    void onePartOfSeveralGetsAWarning() throws IOException {
+    void onePartOfSeveralIsRefused() throws IOException {
         Files.copy(written("int96.parquet").file(), folder.resolve("part-00000-a.snappy.parquet"));
         Path part = Files.copy(written("int96.parquet").file(), folder.resolve("part-00001-a.snappy.parquet"));
-        assertTrue(new Csv(part, "label")
-                .fillMissing(true)
-                .read()
-                .notes()
-                .contains("warning: this is only one part of a table; name its folder to read all parts"));
+        assertTrue(refusal(new Csv(part, "label").fillMissing(true)).contains("name its folder to read all"));
     }
 
     @Test

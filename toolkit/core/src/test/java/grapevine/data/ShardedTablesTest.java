@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.core.Records;
 import grapevine.data.internal.tables.loading.ReadRows;
+import grapevine.data.internal.tables.loading.ReaderRules;
 import grapevine.internal.migration.OldReaders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -107,22 +109,66 @@ class ShardedTablesTest {
         assertEquals(
                 folder.getFileName()
                         + " needs training files beside west/test-00000-of-00001.csv, got none of the same site;"
-                        + " choose the files with files(patterns), or call pairs(false) to train on them",
-                refusal(files("east/train-00000-of-00001.csv", "west/test-00000-of-00001.csv")));
+                        + " call test(file) to test on them, or pairs(false) to train on them",
+                refusal(files("east/part-00000.csv", "west/test-00000-of-00001.csv")));
     }
 
     @Test
-    void aMissingShardIsNamed() throws IOException {
-        assertTrue(files("train-00000-of-00003.csv", "train-00002-of-00003.csv")
-                .read()
-                .notes()
-                .contains("warning: there are only 2 of the 3 shards of train; copy the others too"));
+    void besideTrainingFilesTheTestFileOfAnySiteIsTested() throws IOException {
+        Csv table = files("east_train.csv", "west_train.csv", "north_test.csv");
+        assertTable(table, 20, 10, "east", "west");
+        assertEquals(3, asStored(table).load().clients().size());
+    }
+
+    private static Source asStored(Csv table) {
+        return Records.with(table, "rules", Records.with(ReaderRules.USUAL, "lenient", true));
+    }
+
+    @Test
+    void aMissingShardIsRefused() throws IOException {
+        Csv table = files("train-00000-of-00003.csv", "train-00002-of-00003.csv");
+        assertEquals(
+                folder.getFileName()
+                        + " needs all 3 shards of train, got 2; copy the others too, or call files(\"train*\") to read only these",
+                refusal(table));
+        assertTable(table.files("train*"), 16, 4);
+        assertEquals(16, asStored(table).load().train().size());
+    }
+
+    @Test
+    void oneShardOfSeveralIsReadOnlyOnRequest() throws IOException {
+        files("part-00000.csv", "part-00001.csv");
+        Csv one = new Csv(folder.resolve("part-00000.csv"), "label");
+        assertTrue(refusal(one).endsWith("name its folder to read all, or call pairs(false) to read it alone"));
+        assertTable(one.pairs(false), 8, 2);
+        assertEquals(8, asStored(one).load().train().size());
+    }
+
+    @Test
+    void copiesAndOtherTablesAreLeftOutButFurtherRowsAreRefused() throws IOException {
+        Csv table = files("east.csv", "west.csv", "east.txt");
+        Files.copy(
+                folder.resolve("west.csv"),
+                Files.createDirectory(folder.resolve("backup")).resolve("west.csv"));
+        Files.writeString(folder.resolve("about.txt"), "Measured in May, by hand.\nDo not edit.\n");
+        Files.writeString(folder.resolve("info.json"), "{\"rows\": 20, \"label\": \"ripeness\"}");
+        assertTable(table, 16, 4, "east", "west");
+        assertEquals(
+                List.of("left out about.txt, backup/, east.txt, info.json"),
+                table.read().notes());
+        files("old/2019/east.csv");
+        assertTrue(
+                refusal(table)
+                        .endsWith(
+                                "old/2019/east.csv; call files(\"*.csv\", \"*/*/*.csv\") to read them too, or files(\"*.csv\") to leave them out"),
+                refusal(table));
+        assertTable(table.files("*.csv"), 16, 4, "east", "west");
     }
 
     @Test
     void shardsBesideOtherTablesAreRefused() throws IOException {
         assertTrue(refusal(files("part-00000.csv", "east.csv"))
-                .contains("needs the shards of one table or files of sites, got both"));
+                .contains("needs the files of one data set or files of sites, got both"));
     }
 
     @Test
@@ -204,13 +250,12 @@ class ShardedTablesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"test1.csv", "test(2).csv", "val1.csv", "val_1.csv", "heldout.csv"})
-    void aSiteThatIsNamedLikeTestRowsGetsAWarning(String name) throws IOException {
+    void aSiteThatIsNamedLikeTestRowsIsRefused(String name) throws IOException {
         Csv table = files("east.csv", "west.csv", name);
-        assertEquals(
-                List.of("warning: trains on " + name + ", for which there is no training file of the same site;"
-                        + " choose the files with files(patterns), or call pairs(false) if this is right"),
-                table.read().notes());
-        assertEquals(List.of(), table.pairs(false).read().notes());
+        assertTrue(refusal(table).endsWith("call test(file) to test on them, or pairs(false) to train on them"));
+        assertTable(table.test(folder.resolve(name)), 20, 10, "east", "west");
+        assertEquals(3, table.pairs(false).read().clients().size());
+        assertEquals(3, asStored(table).load().clients().size());
     }
 
     @ParameterizedTest
@@ -231,9 +276,20 @@ class ShardedTablesTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"is_test=true/0.csv is_test=false/0.csv", "kind=train/0.csv kind=test/0.csv kind=extra/0.csv"})
-    void foldersThatMayMarkTestRowsAreNamed(String names) throws IOException {
-        assertTrue(files(names.split(" ", -1)).read().notes().toString().contains("may mark test rows"));
+            strings = {
+                "is_test=false/0.csv is_test=false/1.csv is_test=true/0.csv",
+                "train=1/0.csv train=1/1.csv train=0/0.csv"
+            })
+    void foldersWithAFlagMarkTestRows(String names) throws IOException {
+        Csv table = files(names.split(" ", -1));
+        assertTable(table, 20, 10);
+        assertEquals(24, asStored(table).load().train().size());
+    }
+
+    @Test
+    void foldersCalledTrainAndTestBesideOthersAreRefused() throws IOException {
+        String message = refusal(files("kind=train/0.csv", "kind=test/0.csv", "kind=extra/0.csv"));
+        assertTrue(message.contains("kind"), message);
     }
 
     @ParameterizedTest

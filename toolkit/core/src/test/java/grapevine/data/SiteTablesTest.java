@@ -238,11 +238,10 @@ class SiteTablesTest {
     }
 
     @Test
-    void whatAFolderLeavesOutIsNamedWithTheCallThatReadsIt() {
+    void furtherTablesInAFolderAreRefusedWithTheCallThatReadsThem() {
         assertEquals(
-                List.of(
-                        "warning: left out south.txt, west/; to read the tables among them, call files(\"*.csv\", \"*.txt\", \"*/*.csv\")"),
-                warnings(csv("other-files")));
+                "other-files needs its data in one format and at one depth, got further tables with the same columns: south.txt, west/rows.csv; call files(\"*.csv\", \"*.txt\", \"*/*.csv\") to read them too, or files(\"*.csv\") to leave them out",
+                refusal(csv("other-files")));
         assertEquals(
                 List.of("east", "north", "south", "west"),
                 csv("other-files").files("*.csv", "*.txt", "*/*.csv").load().clients());

@@ -2,6 +2,7 @@ package grapevine.data;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import grapevine.data.internal.tables.loading.ReaderRules;
 import grapevine.data.internal.tables.loading.SiteFiles;
 import grapevine.data.internal.tables.loading.TableReader;
 import java.io.IOException;
@@ -57,7 +58,7 @@ final class TableWriters {
         TableReader reader = new TableReader(csv.options(), csv.dialect(), csv.rules(), (long) megabytes << 20);
         return Assertions.assertThrows(
                         IllegalArgumentException.class,
-                        () -> reader.read(new SiteFiles(csv.file(), null, List.of(), true, false)))
+                        () -> reader.read(new SiteFiles(csv.file(), null, List.of(), true, ReaderRules.USUAL)))
                 .getMessage();
     }
 

@@ -2,7 +2,7 @@ package grapevine.data;
 
 import static grapevine.fixtures.Refusals.refused;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
@@ -15,6 +15,7 @@ import grapevine.data.Texts.Example;
 import grapevine.fixtures.StandardError;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -91,9 +92,14 @@ class TextSourcesTest {
                     out.printRecord(cell, k % 2 == 0 ? "cat" : "dog");
                 }
             }
-            Texts texts = new Csv(write(seed + ".csv", text.toString()), "label", seed)
-                    .texts("text")
-                    .texts();
+            Csv table = new Csv(write(seed + ".csv", text.toString()), "label", seed);
+            Texts texts;
+            try {
+                texts = table.texts("text").texts();
+            } catch (IllegalArgumentException linesLikeRows) {
+                assertTrue(linesLikeRows.getMessage().contains("or else quotes(true)"), linesLikeRows.getMessage());
+                texts = table.quotes(true).texts("text").texts();
+            }
             List<Example> read = new ArrayList<>(texts.train());
             read.addAll(texts.test());
             assertEquals(written.size(), read.size(), "seed " + seed);
@@ -119,7 +125,7 @@ class TextSourcesTest {
         assertEquals(30, texts.train().size());
         assertEquals(List.of(new Example("fine", 1, 2), new Example("so, so", 1, 0)), texts.test());
         refused(
-                "other.csv line 2 needs a label of the training rows in liked, got maybe; correct it, or call dropUnlabelled(true) to leave out this row",
+                "other.csv line 2 needs a label of the training rows in liked, got maybe; call replace(\"liked\", \"maybe\", \"...\") if it means one of these, or else asWritten(\"liked\")",
                 table.test(write("other.csv", "review,liked\nfine,maybe\n")).texts("review")::texts);
     }
 
@@ -134,11 +140,13 @@ class TextSourcesTest {
     }
 
     @Test
-    void guessesArePrintedAndAChangedFileIsReadAgain() throws IOException {
+    void guessesAreNotedAndAChangedFileIsReadAgain() throws IOException {
         String rows = "text;label\na;x\nb;y\nc;x\nd;y\ne;x\n";
         CsvTexts source = new Csv(write("own.csv", rows), "label").texts("text");
+        assertEquals(List.of(), StandardError.linesOf(source::texts));
         assertEquals(
-                List.of("own.csv: split at \";\"; separator(text) overrules"), StandardError.linesOf(source::texts));
+                List.of("split at \";\"; separator(text) overrules"),
+                source.load().notes());
         write("own.csv", rows + "f;z\n");
         assertEquals(List.of("x", "y", "z"), source.texts().classes());
     }
@@ -232,7 +240,9 @@ class TextSourcesTest {
     void plainFilesThatCannotBeUsedAreRefused() throws IOException {
         Path first = write("own/a.txt", "one\ntwo"), second = first.resolveSibling("b.txt");
         TextFiles source = new TextFiles(first.getParent());
-        refused("TextFiles(folder) needs a .txt file, got none in " + folder, new TextFiles(folder)::texts);
+        refused(
+                "the folder empty needs a .txt file for each client, got none",
+                new TextFiles(Files.createDirectory(folder.resolve("empty")))::texts);
         refused(
                 "a.txt needs at least 4 lines or 2000 characters, some of them for testing, got 2 with 6 characters",
                 source::texts);
@@ -245,9 +255,9 @@ class TextSourcesTest {
         refused(
                 "b.txt needs at least 2 lines or 1000 characters, some of them for testing, got 1 with 8 characters",
                 source::texts);
-        for (byte[] bytes : List.of("café\nau lait".getBytes(ISO_8859_1), "one\ntwo".getBytes(UTF_16LE))) {
-            Files.write(second, bytes);
-            refused("b.txt needs text in UTF-8, got other bytes; save it in that encoding", source::texts);
+        for (Charset charset : List.of(ISO_8859_1, UTF_16)) {
+            Files.write(second, "café\nau lait".getBytes(charset));
+            assertEquals(List.of("one", "café"), source.texts().trainTexts());
         }
     }
 

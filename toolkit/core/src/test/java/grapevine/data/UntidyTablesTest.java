@@ -284,7 +284,7 @@ class UntidyTablesTest {
         TableReader reader = new TableReader(options, Dialect.AUTO, ReaderRules.USUAL, 1 << 20);
         return assertThrows(
                         IllegalArgumentException.class,
-                        () -> reader.read(new SiteFiles(file, null, List.of(), true, false)))
+                        () -> reader.read(new SiteFiles(file, null, List.of(), true, ReaderRules.USUAL)))
                 .getMessage();
     }
 

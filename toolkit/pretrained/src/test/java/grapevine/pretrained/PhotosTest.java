@@ -154,18 +154,12 @@ class PhotosTest {
     }
 
     @Test
-    void aSmallerSizeThatWasChosenStaysWithOneWarning() {
-        String warning =
-                "photos: warning: size(32) shrinks the images before the pretrained model sees them; without it,"
-                        + " they are read at 64 x 64 pixels";
-        String said = printed(() -> {
-            assertEquals(
-                    List.of(3, 32, 32), resNet().encode(photos.size(32)).load().shape());
-            resNet().encode(photos.size(32));
-        });
+    void aSmallerSizeThatWasChosenStays() {
         assertEquals(
-                List.of(warning),
-                said.lines().filter(line -> line.contains("warning")).toList());
+                "",
+                printed(() -> assertEquals(
+                        List.of(3, 32, 32),
+                        resNet().encode(photos.size(32)).load().shape())));
         assertEquals(
                 "", printed(() -> features(photos.size(SIDE)).imageSize(128).load()));
         assertContains(

@@ -196,7 +196,12 @@ public record SiteExamples(Dataset data, String summary, List<String> notCovered
     /** Empty unless this is a folder or a NumPy file without test examples of its own. */
     private static OptionalLong seedOfOwnSplit(Source source) {
         if (source instanceof ImageFolder images
-                && FolderLayout.of(images.folder(), images.test(), images.clients(), true)
+                && FolderLayout.of(
+                                images.folder(),
+                                images.test(),
+                                images.clients(),
+                                true,
+                                images.exactClasses() || images.rules().lenient())
                         .test()
                         .isEmpty()) return OptionalLong.of(images.seed());
         if (source instanceof Npz npz

@@ -1,6 +1,7 @@
 package grapevine.data.internal.formats;
 
 import grapevine.core.Quoted;
+import grapevine.data.internal.tables.Cells;
 import java.text.Normalizer;
 import java.util.Arrays;
 import java.util.Collections;
@@ -9,10 +10,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.function.Consumer;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** Warns of class folders at different sites that look like one class. A site that merely lacks a class is usual. */
+/** Finds class folders at different sites that look like one class. A site that merely lacks a class is usual. */
 final class ClassSpellings {
     private static final List<Set<String>> SYNONYMS = List.of(
             Set.of("yes", "y", "true", "positive", "pos", "1"), Set.of("no", "n", "false", "negative", "neg", "0"));
@@ -20,30 +21,34 @@ final class ClassSpellings {
 
     private ClassSpellings() {}
 
-    /** @param sitesOf for each class, the sites that have a folder of it */
-    static void warn(SortedMap<String, Set<String>> sitesOf, Consumer<String> notes) {
+    /**
+     * The first spelling of each class, by its other spellings.
+     *
+     * @param sitesOf for each class, the sites that have a folder of it
+     * @throws IllegalArgumentException if two names may mean one class, or two
+     */
+    static Map<String, String> merged(SortedMap<String, Set<String>> sitesOf) {
         List<String> classes = List.copyOf(sitesOf.keySet());
         List<List<String>> words = classes.stream().map(ClassSpellings::words).toList();
-        boolean warned = false;
+        Map<String, String> usual = new TreeMap<>();
         for (int a = 0; a < classes.size(); a++)
             for (int b = a + 1; b < classes.size(); b++) {
                 String one = classes.get(a), other = classes.get(b);
-                if (!Collections.disjoint(sitesOf.get(one), sitesOf.get(other)) || !alike(words.get(a), words.get(b)))
-                    continue;
-                notes.accept("warning: " + at(one, sitesOf) + " and " + at(other, sitesOf)
-                        + " are two classes; if they mean the same, give their folders one name");
-                warned = true;
+                if (!Collections.disjoint(sitesOf.get(one), sitesOf.get(other))) continue;
+                if (String.join("", words.get(a)).equals(String.join("", words.get(b)))) usual.putIfAbsent(other, one);
+                else if (alike(words.get(a), words.get(b)))
+                    throw refusal(at(one, sitesOf) + " and " + at(other, sitesOf));
             }
-        if (!warned) warnOfNumbers(sitesOf, notes);
+        List<String> numbering = sites(sitesOf, true), naming = sites(sitesOf, false);
+        if (!numbering.isEmpty() && !naming.isEmpty() && Collections.disjoint(numbering, naming))
+            throw refusal("numbers at " + Cells.listed(numbering) + " and names at " + Cells.listed(naming));
+        return usual;
     }
 
-    /** Some sites may number the classes that others name. */
-    private static void warnOfNumbers(SortedMap<String, Set<String>> sitesOf, Consumer<String> notes) {
-        List<String> numbering = sites(sitesOf, true), naming = sites(sitesOf, false);
-        if (numbering.isEmpty() || naming.isEmpty() || !Collections.disjoint(numbering, naming)) return;
-        notes.accept("warning: the classes have numbers at " + Quoted.of(String.join(", ", numbering))
-                + " and names at " + Quoted.of(String.join(", ", naming))
-                + ", so these sites share none; give the folders of a class one name at all sites");
+    /** The error for names that leave the classes in doubt. */
+    private static IllegalArgumentException refusal(String got) {
+        return new IllegalArgumentException("clients(true) needs one name for a class at all sites, got " + got
+                + "; rename the folders if they mean the same, or call exactClasses(true) if they do not");
     }
 
     private static List<String> sites(Map<String, Set<String>> sitesOf, boolean numbered) {
@@ -72,8 +77,7 @@ final class ClassSpellings {
 
     private static boolean alike(List<String> one, List<String> other) {
         String first = String.join("", one), second = String.join("", other);
-        if (first.equals(second) || SYNONYMS.stream().anyMatch(same -> same.containsAll(List.of(first, second))))
-            return true;
+        if (SYNONYMS.stream().anyMatch(same -> same.containsAll(List.of(first, second)))) return true;
         return one.size() == other.size()
                 && IntStream.range(0, one.size()).allMatch(k -> alike(one.get(k), other.get(k)));
     }

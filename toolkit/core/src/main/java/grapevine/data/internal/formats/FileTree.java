@@ -32,16 +32,26 @@ public final class FileTree {
         return Objects.toString(absolute(path).getFileName(), "data");
     }
 
+    /** Whether systems or editors hide a file of this name. */
+    public static boolean isHidden(String name) {
+        return name.startsWith(".") || CLUTTER.contains(name);
+    }
+
     /** The one spelling of a path, by which two are compared. */
-    static Path absolute(Path path) {
+    public static Path absolute(Path path) {
         return path.toAbsolutePath().normalize();
+    }
+
+    /** A path below a folder, as notes and errors write it on every system. */
+    public static String below(Path folder, Path file) {
+        return folder.relativize(file).toString().replace(file.getFileSystem().getSeparator(), "/");
     }
 
     /** The files and folders in a folder. */
     public static List<Path> children(Path folder) {
         try (Stream<Path> all = Files.list(folder)) {
             return all.map(child -> Map.entry(child.getFileName().toString(), child))
-                    .filter(child -> !child.getKey().startsWith(".") && !CLUTTER.contains(child.getKey()))
+                    .filter(child -> !isHidden(child.getKey()))
                     .sorted(Map.Entry.comparingByKey())
                     .map(Map.Entry::getValue)
                     .toList();

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -17,10 +18,16 @@ import java.util.stream.Stream;
  *
  * @param sites the names of the clients; empty if there are none
  * @param test empty if a fifth of the others is for testing
+ * @param exact whether only the plain names, such as train and test, mark parts, and all other folders are what they seem
  */
-public record FolderLayout(List<String> sites, List<Place> train, List<Place> test) {
+public record FolderLayout(List<String> sites, List<Place> train, List<Place> test, boolean exact) {
     static final int NO_SITE = -1;
     static final List<String> TEST_NAMES = List.of("test", "testing", "val", "valid", "validation");
+
+    /** Names such as seg_train, test_set or ValidationData. */
+    static final Pattern TRAINING = marked("train(ing)?"),
+            TESTING = marked("test(ing)?"),
+            VALIDATION = marked("val(id(ation)?)?");
 
     /** A folder with a folder per class, or with the images that have masks. */
     public record Place(Path folder, int site) {}
@@ -28,19 +35,23 @@ public record FolderLayout(List<String> sites, List<Place> train, List<Place> te
     /** The folder for training, and that for testing or null. */
     private record Parts(Path train, Path test) {}
 
+    private static Pattern marked(String word) {
+        return Pattern.compile("(?i)(.*[ _.-])?" + word + "([ _-]?(set|data|images))?");
+    }
+
     /**
      * Finds train and test folders, above or below the sites.
      *
      * @param test the user's own test folder; null: none
      * @param classes whether the images lie in folders of classes
      */
-    public static FolderLayout of(Path folder, Path test, boolean bySite, boolean classes) {
+    public static FolderLayout of(Path folder, Path test, boolean bySite, boolean classes, boolean exact) {
         require(Files.isDirectory(folder), "ImageFolder needs a folder, got none at " + folder);
         require(test == null || Files.isDirectory(test), "test(folder) needs a folder, got none at " + test);
-        Parts found = parts(folder, classes, bySite);
+        Parts found = parts(folder, classes, bySite, exact);
         Path tested = test == null ? found.test() : test;
-        if (bySite) return bySite(found.train(), tested, classes);
-        return new FolderLayout(List.of(), List.of(new Place(found.train(), NO_SITE)), shared(tested));
+        if (bySite) return bySite(found.train(), tested, classes, exact);
+        return new FolderLayout(List.of(), List.of(new Place(found.train(), NO_SITE)), shared(tested), exact);
     }
 
     private static List<Place> shared(Path test) {
@@ -48,28 +59,56 @@ public record FolderLayout(List<String> sites, List<Place> train, List<Place> te
     }
 
     /** @param testAlone whether a test folder counts without a train folder beside it */
-    private static Parts parts(Path folder, boolean classes, boolean testAlone) {
+    private static Parts parts(Path folder, boolean classes, boolean testAlone, boolean exact) {
         Predicate<Path> isPart = part -> !classes || hasFolders(part); // else it shows trains
         Optional<Path> train = FileTree.subfolder(folder, "train", "training").filter(isPart);
-        Path test = TEST_NAMES.stream()
+        Optional<Path> test = TEST_NAMES.stream()
                 .flatMap(name -> FileTree.subfolder(folder, name).stream())
                 .filter(isPart)
-                .findFirst()
-                .orElse(null);
-        if (train.isPresent()) return new Parts(train.get(), test);
+                .findFirst();
+        if (classes && !exact) {
+            Optional<Path> training = train.or(() -> only(folder, TRAINING)),
+                    testing = test.or(() -> only(folder, TESTING)).or(() -> only(folder, VALIDATION));
+            if (training.isPresent() && testing.isPresent()) return new Parts(training.get(), testing.get());
+        }
+        if (train.isPresent()) return new Parts(train.get(), test.orElse(null));
         require(
                 FileTree.subfolder(folder, "train").isEmpty()
                         || FileTree.subfolder(folder, "test", "val").isEmpty(),
                 "ImageFolder needs a folder per class, got none in " + folder.resolve("train"));
-        return new Parts(folder, testAlone || !classes ? test : null);
+        return new Parts(
+                folder,
+                test.filter(part -> testAlone || !classes || (!exact && repeatsClasses(part)))
+                        .orElse(null));
     }
 
-    private static FolderLayout bySite(Path folder, Path test, boolean classes) {
+    /** The folder of folders with such a name, unless there are several. */
+    private static Optional<Path> only(Path folder, Pattern name) {
+        List<Path> found = FileTree.children(folder).stream()
+                .filter(child -> name.matcher(name(child)).matches() && Files.isDirectory(child) && hasFolders(child))
+                .toList();
+        return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
+    }
+
+    /** Whether a folder is named like test, and has a folder that is named like a class beside it. */
+    static boolean repeatsClasses(Path folder) {
+        return isTestName(folder)
+                && FileTree.children(folder).stream()
+                        .anyMatch(inner -> Files.isDirectory(inner)
+                                && !isTestName(inner)
+                                && Files.isDirectory(folder.resolveSibling(inner.getFileName())));
+    }
+
+    private static FolderLayout bySite(Path folder, Path test, boolean classes, boolean exact) {
         List<String> sites = new ArrayList<>();
         List<Place> training = new ArrayList<>(), testing = new ArrayList<>();
         for (Path site : withImages(folder, classes)) {
             if (isTestName(site) || (test != null && same(site, test))) continue;
-            Parts own = parts(site, classes, true);
+            require(
+                    exact || !TESTING.matcher(name(site)).matches(),
+                    "clients(true) needs a folder per site, got " + name(site) + ", which is named like test images;"
+                            + " move it into its site's folder as test, or call exactClasses(true) to train on it");
+            Parts own = parts(site, classes, true, exact);
             training.add(new Place(own.train(), sites.size()));
             if (own.test() != null) testing.add(new Place(own.test(), sites.size()));
             sites.add(name(site));
@@ -79,7 +118,7 @@ public record FolderLayout(List<String> sites, List<Place> train, List<Place> te
                 "clients(true) needs a folder per site, as in " + FileTree.name(folder) + "/site/"
                         + (classes ? "class/" : "") + "1.png, and at least 2 of them, got "
                         + (sites.isEmpty() ? "none" : "only " + sites.get(0)) + " in " + folder + "; leave it out");
-        return new FolderLayout(sites, training, test == null ? testing : testPlaces(test, sites, classes));
+        return new FolderLayout(sites, training, test == null ? testing : testPlaces(test, sites, classes), exact);
     }
 
     /** A test folder has a folder per site, or images for all sites. */
@@ -132,6 +171,15 @@ public record FolderLayout(List<String> sites, List<Place> train, List<Place> te
     /** The folders of all places. */
     public List<Path> folders() {
         return Stream.concat(train.stream(), test.stream()).map(Place::folder).toList();
+    }
+
+    /** The test folders that lie within a training place. */
+    List<Path> testsWithin(Place place) {
+        Path outer = FileTree.absolute(place.folder());
+        return test.stream()
+                .map(other -> FileTree.absolute(other.folder()))
+                .filter(inner -> train.contains(place) && inner.startsWith(outer) && !inner.equals(outer))
+                .toList();
     }
 
     /** Whether a file or folder within a training place belongs to a test place, or is a site's unused one. */

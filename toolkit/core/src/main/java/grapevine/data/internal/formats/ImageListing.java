@@ -2,13 +2,14 @@ package grapevine.data.internal.formats;
 
 import static grapevine.core.Records.require;
 
-import grapevine.core.Quoted;
 import grapevine.data.internal.formats.FolderLayout.Place;
+import grapevine.data.internal.tables.Cells;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
@@ -41,14 +42,18 @@ public record ImageListing(List<Path> images, List<String> labels, List<Path> ma
         return new ImageListing(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     }
 
-    /** A listing for each part of the layout. What is left out or looks wrong goes to the notes. */
-    public static List<ImageListing> of(Folders folders, FolderLayout layout, Consumer<String> notes) {
+    /**
+     * A listing for each part of the layout. What is left out goes to the notes.
+     *
+     * @param lenient whether a test folder within the training folder is a class too, as a stored run may need
+     */
+    public static List<ImageListing> of(Folders folders, FolderLayout layout, boolean lenient, Consumer<String> notes) {
         List<ImageListing> parts =
-                folders.masks() == null ? withClasses(folders, layout, notes) : withMasks(folders, layout);
+                folders.masks() == null ? withClasses(layout, lenient, notes) : withMasks(folders, layout);
         List<Path> read = parts.stream()
                 .flatMap(part -> Stream.concat(part.images.stream(), part.masks.stream()))
                 .toList();
-        LeftOutFiles.note(folders.all(), read, notes);
+        new LeftOutFiles(folders.all(), read).note().ifPresent(notes);
         return parts;
     }
 
@@ -57,12 +62,12 @@ public record ImageListing(List<Path> images, List<String> labels, List<Path> ma
         if (place.site() != FolderLayout.NO_SITE) sites.addAll(Collections.nCopies(some.size(), place.site()));
     }
 
-    private static List<ImageListing> withClasses(Folders folders, FolderLayout layout, Consumer<String> notes) {
+    private static List<ImageListing> withClasses(FolderLayout layout, boolean lenient, Consumer<String> notes) {
         List<ImageListing> parts = new ArrayList<>();
-        Set<String> nested = new TreeSet<>();
+        SortedMap<String, Set<String>> nested = new TreeMap<>();
         for (List<Place> places : layout.parts()) {
             ImageListing part = empty();
-            for (Place place : places) part.addClasses(layout, place, nested);
+            for (Place place : places) part.addClasses(layout, place, lenient, nested);
             require(
                     !part.images.isEmpty(),
                     "ImageFolder needs a folder of images per class, got none in "
@@ -70,37 +75,62 @@ public record ImageListing(List<Path> images, List<String> labels, List<Path> ma
                             + (parts.isEmpty() ? "; if the images have masks, call masks(folder)" : ""));
             parts.add(part);
         }
-        Set<String> classes = new TreeSet<>(parts.get(0).labels);
         if (!nested.isEmpty())
-            notes.accept("images in folders below " + Quoted.of(String.join(", ", nested))
-                    + (nested.size() == 1 ? " belong to that class" : " belong to these classes")
-                    + (layout.sites().isEmpty() && nested.size() > 1
-                            ? "; if these are sites, clients(true) makes each a client, and its folders the classes"
-                            : ""));
-        if (classes.size() == 2 && classes.stream().anyMatch(name -> name.matches("(?i)images?|imgs?")))
-            classes.stream()
-                    .filter(MaskPairs::isMaskFolder)
-                    .forEach(name -> notes.accept("warning: the folder " + name + " is read as a class; if it has"
-                            + " masks, call masks(folder) with the same folder as ImageFolder(folder)"));
-        if (!layout.sites().isEmpty()) ClassSpellings.warn(sitesOfClasses(parts.get(0), layout), notes);
-        else if (folders.test() != null
-                && FileTree.absolute(folders.test())
-                        .startsWith(FileTree.absolute(layout.train().get(0).folder())))
-            notes.accept("warning: the test images are trained on, since " + FileTree.name(folders.test())
-                    + " lies within the training folder; move it out");
+            notes.accept("the images in the folders " + Cells.listed(List.copyOf(nested.keySet()))
+                    + " belong to the classes above them");
+        if (layout.exact()) return parts;
+        requireClasses(
+                new TreeSet<>(parts.get(0).labels), nested, layout.sites().isEmpty());
+        if (layout.sites().isEmpty()) return parts;
+        Map<String, String> usual = ClassSpellings.merged(sitesOfClasses(parts.get(0), layout));
+        usual.forEach((other, name) ->
+                notes.accept("read the class " + other + " as " + name + "; exactClasses(true) overrules"));
+        for (ImageListing part : parts) part.labels.replaceAll(name -> usual.getOrDefault(name, name));
         return parts;
     }
 
-    private void addClasses(FolderLayout layout, Place place, Set<String> nested) {
+    /** Refuses classes that look like images and masks, or that have the same folders, as sites and parts do. */
+    private static void requireClasses(Set<String> classes, Map<String, Set<String>> nested, boolean mayBeSites) {
+        String needs = "ImageFolder needs a folder per class, got " + Cells.listed(List.copyOf(classes)),
+                or = ", or call exactClasses(true) if they are classes";
+        require(
+                classes.size() != 2
+                        || classes.stream().noneMatch(name -> name.matches("(?i)images?|imgs?"))
+                        || classes.stream().noneMatch(MaskPairs::isMaskFolder),
+                needs + "; call masks(folder) with the same folder if these are images and masks" + or);
+        List<String> shared = nested.keySet().stream()
+                .filter(name -> nested.get(name).size() > 1)
+                .toList();
+        boolean parts = shared.stream()
+                .anyMatch(FolderLayout.TESTING.asMatchPredicate().or(FolderLayout.VALIDATION.asMatchPredicate()));
+        require(
+                !parts && (shared.size() < 2 || !mayBeSites),
+                needs + ", which have the folders " + Cells.listed(shared) + " in common; "
+                        + (parts
+                                ? "move the images to train/class and test/class"
+                                : "call clients(true) if they are sites")
+                        + or);
+    }
+
+    /** Adds the classes that have them to the names of the {@code nested} folders with images. */
+    private void addClasses(FolderLayout layout, Place place, boolean lenient, Map<String, Set<String>> nested) {
+        List<Path> tests = lenient ? List.of() : layout.testsWithin(place);
         for (Path child : FileTree.children(place.folder())) {
             if (!Files.isDirectory(child)) continue;
-            if (place.site() != FolderLayout.NO_SITE
-                    && FolderLayout.hasFolders(child)
-                    && layout.isHeldOut(place, child)) continue;
-            List<Path> some = ImageFolderReader.images(child);
+            if (place.site() == FolderLayout.NO_SITE
+                    ? !layout.exact() && FolderLayout.repeatsClasses(child)
+                    : FolderLayout.hasFolders(child) && layout.isHeldOut(place, child)) continue;
+            List<Path> some = ImageFolderReader.images(child).stream()
+                    .filter(image -> tests.stream()
+                            .noneMatch(test -> FileTree.absolute(image).startsWith(test)))
+                    .toList();
             add(place, some);
-            labels.addAll(Collections.nCopies(some.size(), FolderLayout.name(child)));
-            if (some.stream().anyMatch(image -> !child.equals(image.getParent()))) nested.add(FolderLayout.name(child));
+            String name = FolderLayout.name(child);
+            labels.addAll(Collections.nCopies(some.size(), name));
+            for (Path image : some)
+                if (!child.equals(image.getParent()))
+                    nested.computeIfAbsent(child.relativize(image).getName(0).toString(), first -> new TreeSet<>())
+                            .add(name);
         }
     }
 

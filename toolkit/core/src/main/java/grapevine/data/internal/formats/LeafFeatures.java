@@ -24,12 +24,14 @@ final class LeafFeatures {
 
     private final String name;
     private final Path images;
+    private final boolean lenient;
     private final ImageEncoding encoding;
     private final Consumer<String> notes;
     private final List<float[]> rows = new ArrayList<>();
     private List<Integer> stored;
 
-    LeafFeatures(String name, Path images, int imageSize, Consumer<String> notes) {
+    LeafFeatures(String name, Path images, int imageSize, boolean lenient, Consumer<String> notes) {
+        this.lenient = lenient;
         encoding = new ImageEncoding(3, imageSize, imageSize);
         this.name = name;
         this.images = images;
@@ -88,9 +90,12 @@ final class LeafFeatures {
                 !IMAGE.matcher(text).matches(),
                 name + " needs the folder of its images, got only names such as " + Quoted.of(text)
                         + "; call images(folder)");
+        if (!lenient && text.codePoints().anyMatch(code -> code >= ASCII && Character.isLetterOrDigit(code)))
+            throw new IllegalArgumentException(name + " needs the letters of ASCII in x, got " + Quoted.of(text)
+                    + "; save x as lists of numbers, or put the texts into a table for new Csv(file).texts(column)");
         if (rows.isEmpty())
             notes.accept(
-                    "texts become ASCII codes, 0 for other characters; they need a model(() -> block) with an embedding");
+                    "texts become ASCII codes, 0 for other signs; they need a model(() -> block) with an embedding");
         text.codePoints().forEach(code -> numbers.add(code < ASCII ? code : 0));
         return List.of(text.codePointCount(0, text.length()));
     }

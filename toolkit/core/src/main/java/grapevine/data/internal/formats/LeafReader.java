@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Reads some or all users of LEAF's JSON files, either those for training or those for testing. */
 public final class LeafReader {
@@ -34,18 +33,34 @@ public final class LeafReader {
     private final List<String> words = new ArrayList<>();
 
     /** A reader for the data set of this name, with the folder of its images or null, and their size or 0. */
-    public LeafReader(String name, Path images, int imageSize, Consumer<String> notes) {
+    public LeafReader(String name, Path images, int imageSize, boolean lenient, Consumer<String> notes) {
         this.name = name;
         this.notes = notes;
-        features = new LeafFeatures(name, images, imageSize == 0 ? IMAGE_SIZE : imageSize, notes);
+        features = new LeafFeatures(name, images, imageSize == 0 ? IMAGE_SIZE : imageSize, lenient, notes);
     }
 
-    /** The files for training and, if there are any, those for testing. */
-    public static List<List<Path>> files(Path path) {
+    /**
+     * The files for training and, if there are any, those for testing.
+     *
+     * @param lenient whether only a folder called test marks these, as a stored run may need
+     */
+    public static List<List<Path>> files(Path path, boolean lenient) {
         Optional<Path> train = FileTree.subfolder(path, "train");
-        Optional<Path> test = train.flatMap(any -> FileTree.subfolder(path, "test"));
-        return Stream.concat(Stream.of(train.orElse(path)), test.stream())
-                .map(LeafReader::jsonFiles)
+        List<String> names = lenient ? List.of("test") : FolderLayout.TEST_NAMES;
+        Optional<Path> test = train.flatMap(any -> FileTree.subfolder(path, names.toArray(String[]::new)));
+        List<Path> all = jsonFiles(train.orElse(path));
+        if (test.isPresent()) return List.of(all, jsonFiles(test.get()));
+        List<Path> tests = marked(all, "test(ing)?"), validation = marked(all, "val(id(ation)?)?");
+        List<Path> rest = all.stream()
+                .filter(file -> !tests.contains(file) && !validation.contains(file))
+                .toList();
+        if (lenient || rest.isEmpty() || rest.size() == all.size()) return List.of(all);
+        return List.of(rest, tests.isEmpty() ? validation : tests);
+    }
+
+    private static List<Path> marked(List<Path> files, String word) {
+        return files.stream()
+                .filter(file -> FileTree.name(file).matches("(?i)(.*[ _.-])?" + word + "[ _.-].*"))
                 .toList();
     }
 

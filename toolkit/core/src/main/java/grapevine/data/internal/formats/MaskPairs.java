@@ -48,7 +48,7 @@ public final class MaskPairs {
             for (Path file : ImageFolderReader.images(root))
                 if (roots.putIfAbsent(FileTree.absolute(file), root) == null) {
                     all.add(file);
-                    images.put(FileTree.absolute(file), FileTree.name(root) + "/" + LeftOutFiles.below(root, file));
+                    images.put(FileTree.absolute(file), FileTree.name(root) + "/" + FileTree.below(root, file));
                 }
         require(
                 !found.isEmpty(),
@@ -81,7 +81,7 @@ public final class MaskPairs {
     }
 
     private static Stream<String> folders(Path root, Path file) {
-        List<String> names = List.of(LeftOutFiles.below(root, file).split("/", -1));
+        List<String> names = List.of(FileTree.below(root, file).split("/", -1));
         return names.stream().limit(names.size() - 1L);
     }
 

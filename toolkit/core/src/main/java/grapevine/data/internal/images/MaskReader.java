@@ -25,13 +25,19 @@ public final class MaskReader {
     private static final int JPEG_NOISE = 48; // of 255
 
     private final ImageEncoding encoding;
+    private final boolean lenient;
     private int object; // the colour of earlier objects, white for 1; 0 before the first
     private Path first; // the file that had it
     private int vanished;
 
-    /** For masks of this size, in pixels. */
-    public MaskReader(int height, int width) {
+    /**
+     * For masks of this size, in pixels.
+     *
+     * @param lenient whether an object that is too small vanishes instead of keeping a pixel, as a stored run may need
+     */
+    public MaskReader(int height, int width, boolean lenient) {
         encoding = new ImageEncoding(1, height, width);
+        this.lenient = lenient;
     }
 
     /** 1 for each pixel that the object covers at least half, and 0 for the others. */
@@ -49,12 +55,14 @@ public final class MaskReader {
                 mask + " needs the size of its image, " + size + ", got " + file.size() + "; save it at that size");
         float[] shares = encoding.encode(new ImageFile(binary, file.orientation()));
         byte[] pixels = new byte[shares.length];
-        boolean some = false;
+        int most = 0;
         for (int p = 0; p < pixels.length; p++) {
             pixels[p] = (byte) (shares[p] >= 0.5f - 1e-6f ? 1 : 0);
-            some |= pixels[p] == 1;
+            if (shares[p] > shares[most]) most = p;
         }
-        if (!some && Arrays.stream(colours).anyMatch(inside)) vanished++;
+        if (pixels[most] == 1 || shares[most] == 0) return pixels;
+        vanished++;
+        if (!lenient) pixels[most] = 1;
         return pixels;
     }
 

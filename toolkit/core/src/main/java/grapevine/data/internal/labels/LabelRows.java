@@ -88,20 +88,28 @@ public record LabelRows(List<double[]> parts, int columns) {
         return targets;
     }
 
-    /** Tells how much is padding, and warns of a class that looks like it. */
+    /** Tells how much is padding. */
     public void notePadding(Consumer<String> notes) {
         long padded = all().filter(LabelRows::isPadding).count();
-        if (padded > 0) {
-            notes.accept(padded + " of " + all().count()
-                    + " labels are -100 or -1, which is padding: they count in no loss and no score");
-            return;
-        }
+        if (padded > 0)
+            notes.accept(padded + " of " + all().count() + " labels are padding: they count in no loss and no score");
+    }
+
+    /** Turns a class into padding, in place. */
+    public void markPadding(int label) {
+        for (double[] part : parts) Arrays.setAll(part, k -> part[k] == label ? LabelSpace.PADDING : part[k]);
+    }
+
+    /** Refuses rows without padding in which the first or the last class looks like it. */
+    public void requireNoFiller(String name) {
+        if (all().anyMatch(LabelRows::isPadding)) return;
         double[] train = parts.get(0);
-        int rows = train.length / columns;
-        for (double label : new double[] {0, all().max().orElseThrow()})
-            if (fillsEnds(train, rows, other -> other == label))
-                notes.accept("warning: the class " + (long) label + " stands only at the start or end of rows, and"
-                        + " counts like any other; if it is padding, replace it by -100 in the labels");
+        for (long label : new long[] {0, (long) all().max().orElseThrow()})
+            require(
+                    !fillsEnds(train, train.length / columns, other -> other == (double) label),
+                    name + " needs -100 as the label of padding, got the class " + label
+                            + " only at the start or end of rows; call padding(" + label
+                            + ") if it is padding, or padding(-100) if it is a class");
     }
 
     /** Whether some labels come only as runs at one end of their rows, of different lengths. */

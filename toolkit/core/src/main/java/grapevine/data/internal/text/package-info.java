@@ -1,2 +1,2 @@
-/** Turns texts into numbers. */
+/** Reads plain texts, and turns texts into numbers. */
 package grapevine.data.internal.text;

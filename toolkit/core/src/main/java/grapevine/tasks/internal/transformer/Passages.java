@@ -54,17 +54,26 @@ public record Passages(Function<String, long[]> tokenizer, int context, String r
 
     /** The passages as examples whose features are token numbers. */
     public Dataset of(Texts texts) {
-        Samples train = samples(texts.name() + " needs training texts", texts.train());
-        Samples test = samples(texts.name() + " needs test texts", texts.test());
-        return new Dataset(texts.name(), List.of(context + 1), texts.classes(), train, test).clients(texts.clients());
+        List<String> notes = new ArrayList<>(texts.notes());
+        Samples train = samples(texts.name(), "training", texts.train(), notes);
+        Samples test = samples(texts.name(), "test", texts.test(), notes);
+        return new Dataset(texts.name(), List.of(context + 1), texts.classes(), train, test)
+                .clients(texts.clients())
+                .notes(notes);
     }
 
-    private Samples samples(String needs, List<Texts.Example> texts) {
+    private Samples samples(String name, String part, List<Texts.Example> texts, List<String> notes) {
         Map<Integer, List<Texts.Example>> byClient =
                 texts.stream().collect(Collectors.groupingBy(Texts.Example::client, TreeMap::new, Collectors.toList()));
-        List<Passage> passages =
-                byClient.values().stream().flatMap(own -> cut(own).stream()).toList();
-        require(!passages.isEmpty(), needs + " of more than " + context + " tokens together, got fewer; " + remedy);
+        List<Passage> passages = new ArrayList<>();
+        int left = 0;
+        for (List<Texts.Example> own : byClient.values()) left += cut(own, passages);
+        require(
+                !passages.isEmpty(),
+                name + " needs " + part + " texts of more than " + context + " tokens together, got fewer; " + remedy);
+        if (left > 0)
+            notes.add("left out " + left + " of " + (left + (long) passages.size() * context)
+                    + " tokens to predict in the " + part + " texts, which fill no last passage");
         long[] tokens = passages.stream().flatMapToLong(Passage::tokens).toArray();
         float[] features = new float[tokens.length];
         for (int k = 0; k < tokens.length; k++) features[k] = (float) tokens[k];
@@ -75,7 +84,8 @@ public record Passages(Function<String, long[]> tokenizer, int context, String r
                 : samples.of(passages.stream().mapToInt(Passage::client).toArray());
     }
 
-    private List<Passage> cut(List<Texts.Example> texts) {
+    /** Adds the passages of one client, and returns the number of tokens that are left over. */
+    private int cut(List<Texts.Example> texts, List<Passage> passages) {
         LongStream.Builder joined = LongStream.builder();
         IntStream.Builder labelled = IntStream.builder();
         Map<Integer, String> byClass = texts.stream()
@@ -94,13 +104,12 @@ public record Passages(Function<String, long[]> tokenizer, int context, String r
         }
         long[] tokens = joined.build().toArray();
         int[] labels = labelled.build().toArray();
-        List<Passage> passages = new ArrayList<>();
         for (int from = 0; from + context < tokens.length; from += context)
             passages.add(new Passage(
                     Arrays.stream(tokens, from, from + context + 1),
                     labels[from],
                     texts.get(0).client()));
-        return passages;
+        return Math.max(0, tokens.length - 1) % context;
     }
 
     /** What passages mean for privacy; {@code whose} is a possessive such as "Lora's". */

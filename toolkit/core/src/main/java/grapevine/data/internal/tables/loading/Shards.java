@@ -1,11 +1,12 @@
 package grapevine.data.internal.tables.loading;
 
 import grapevine.core.Records;
+import grapevine.data.internal.formats.FileTree;
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.formats.TableFiles;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -13,8 +14,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The names that Hugging Face, Spark, Arrow and Dask give to the pieces of one table, and to their folders. */
 final class Shards {
@@ -26,8 +29,7 @@ final class Shards {
                             "part-(?:[mr]-)?\\d{5}(?:[-.].*)?|(?:part[-.]|\\p{XDigit}{32}-)\\d+\\.(?:parquet|pq)|\\d+\\.part"),
             COUNTED = Pattern.compile("(?<![^/])\\d{4}(?=\\.parquet$)"),
             COLUMN = Pattern.compile("(?<name>[^=]+)=(?<value>.*)"),
-            PART_NAME = Pattern.compile("(?i)" + SiteFile.WORDS + "|" + SiteFile.MORE_WORDS),
-            FLAG = Pattern.compile("(is[_-]?)?(test|train(ing)?)");
+            PART_NAME = Pattern.compile("(?i)" + SiteFile.WORDS + "|" + SiteFile.MORE_WORDS);
 
     private final Set<String> paths;
 
@@ -61,15 +63,6 @@ final class Shards {
         return all.size() > 1
                 && all.stream().allMatch(PART_NAME.asMatchPredicate())
                 && all.stream().anyMatch(value -> value.startsWith("train"));
-    }
-
-    /** Whether a column of folders is like is_test=true, or has train and test among other values. */
-    boolean mayMarkTests(String column) {
-        String key = column.toLowerCase(Locale.ROOT);
-        Set<String> all = values.getOrDefault(key, Set.of());
-        return all.containsAll(List.of("train", "test"))
-                || (FLAG.matcher(key).matches()
-                        && (all.equals(Set.of("true", "false")) || all.equals(Set.of("0", "1"))));
     }
 
     /** Whether a file is named like train-00000-of-00002.parquet or part-00000.csv. */
@@ -133,21 +126,33 @@ final class Shards {
         }
     }
 
-    /** A warning for each table of which these paths have fewer shards than their names count. */
-    static List<String> incomplete(List<String> paths) {
-        Map<String, Integer> found = new LinkedHashMap<>(), counts = new HashMap<>();
-        for (String path : paths) {
-            Matcher numbered = NUMBERED.matcher(TableFiles.stem(path));
-            if (!numbered.matches()) continue;
-            found.merge(numbered.group("whole"), 1, Integer::sum);
-            counts.merge(numbered.group("whole"), Integer.parseInt(numbered.group("count")), Math::max);
-        }
-        List<String> warnings = new ArrayList<>();
-        found.forEach((whole, count) -> {
-            if (count < counts.get(whole))
-                warnings.add("warning: there are only " + count + " of the " + counts.get(whole) + " shards"
-                        + (whole.isEmpty() ? "" : " of " + Cells.shown(whole)) + "; copy the others too");
+    /** Refuses fewer shards of a table than their names count; {@code call} reads them all the same. */
+    static void requireAll(String folder, List<String> paths, String call) {
+        Map<String, List<Matcher>> tables = paths.stream()
+                .map(path -> NUMBERED.matcher(TableFiles.stem(path)))
+                .filter(Matcher::matches)
+                .collect(Collectors.groupingBy(shard -> shard.group("whole"), TreeMap::new, Collectors.toList()));
+        tables.forEach((whole, found) -> {
+            int count = Integer.parseInt(found.get(0).group("count"));
+            Records.require(
+                    found.size() >= count,
+                    folder + " needs all " + count + " shards" + (whole.isEmpty() ? "" : " of " + Cells.shown(whole))
+                            + ", got " + found.size() + "; copy the others too, or call " + call
+                            + " to read only these");
         });
-        return warnings;
+    }
+
+    /** Refuses a single file that is one of several shards in its folder. */
+    static void requireAlone(Path file) {
+        String name = FileTree.name(file);
+        if (!isShard(name)) return;
+        long count = FileTree.children(FileTree.absolute(file).getParent()).stream()
+                .map(FileTree::name)
+                .filter(other -> isShard(other) && whole(other).equals(whole(name)))
+                .count();
+        Records.require(
+                count == 1,
+                name + " needs the other shards of its table, got only this one of " + count
+                        + "; name its folder to read all, or call pairs(false) to read it alone");
     }
 }

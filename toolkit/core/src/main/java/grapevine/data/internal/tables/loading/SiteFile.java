@@ -17,12 +17,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The file of a table, and what its name tells.
+ * The file of a table or a text, and what its name tells.
  *
  * @param name its path below the folder that the user gave, such as {@code west/train.csv}
  * @param site the first subfolder, or else the file's name without the extension
@@ -65,31 +66,34 @@ record SiteFile(
 
     /** A file that the user named. */
     static SiteFile alone(Path file) {
-        String name = String.valueOf(file.getFileName()), site = of(file, name, null, FORMS).bare;
+        String name = String.valueOf(file.getFileName()), site = of(file, name, null, FORMS, TableFiles::stem).bare;
         return new SiteFile(file, name, site, site, Part.NONE, false, Map.of());
     }
 
-    /** The files below a folder. Unless {@code today}, there are no shards, and fewer words mark test rows. */
-    static List<SiteFile> in(Path folder, List<String> names, boolean today) {
-        Shards shards = today ? new Shards(names) : null;
+    /**
+     * The files below a folder.
+     *
+     * @param shards null: there are none, and fewer words mark test rows
+     * @param stem takes the extension off a name
+     */
+    static List<SiteFile> in(Path folder, List<String> names, Shards shards, UnaryOperator<String> stem) {
         List<SiteFile> files = names.stream()
-                .map(name -> of(folder.resolve(name), name, shards, FORMS))
+                .map(name -> of(folder.resolve(name), name, shards, FORMS, stem))
                 .toList();
-        if (!today) return files;
+        if (shards == null) return files;
         List<SiteFile> more = files.stream()
-                .map(file -> file.part == Part.NONE ? of(file.file, file.name, shards, MORE_FORMS) : file)
+                .map(file -> file.part == Part.NONE ? of(file.file, file.name, shards, MORE_FORMS, stem) : file)
                 .toList();
         return more.stream().anyMatch(file -> file.part == Part.TRAIN) ? more : files;
     }
 
-    private static SiteFile of(Path file, String name, Shards shards, List<Pattern> forms) {
+    private static SiteFile of(Path file, String name, Shards shards, List<Pattern> forms, UnaryOperator<String> stem) {
         boolean shard = shards != null
                 && (Shards.isShard(last(name))
                         || shards.isCounted(name)
                         || folders(name).stream().anyMatch(Shards::isColumn));
-        List<String> steps = shard
-                ? steps(name, shards, forms)
-                : List.of(TableFiles.stem(name).split("/", -1));
+        List<String> steps =
+                shard ? steps(name, shards, forms) : List.of(stem.apply(name).split("/", -1));
         String bare = "";
         Part part = Part.NONE;
         for (String step : steps) {

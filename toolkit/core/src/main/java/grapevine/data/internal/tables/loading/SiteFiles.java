@@ -2,33 +2,30 @@ package grapevine.data.internal.tables.loading;
 
 import grapevine.base.internal.files.NaturalOrder;
 import grapevine.core.Records;
+import grapevine.data.internal.formats.FileTree;
+import grapevine.data.internal.formats.LeftOutFiles;
 import grapevine.data.internal.io.Reading;
 import grapevine.data.internal.tables.Cells;
-import grapevine.data.internal.tables.formats.TableFiles;
+import grapevine.data.internal.tables.TextTable;
+import grapevine.data.internal.tables.loading.SiteFile.Part;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Finds the training and test files of a table: single files, or the files of each site in a folder. */
+/** The training and test files of a table or of plain texts: single files, or the files of each site in a folder. */
 public final class SiteFiles {
-
-    private static final int MAX_DEPTH = 3, MAX_COLUMN_FOLDERS = 8, MAX_ENTRIES = 200_000;
-    private static final Pattern DELIMITED = Pattern.compile("(?i)\\.(csv|tsv|data)(\\.gz)?$"),
-            PROSE = Pattern.compile("(?i)(read[ _-]?me|licen[cs]e|changelog|citation)\\b.*"),
-            HIDDEN = Pattern.compile("[.~].*|__MACOSX|Thumbs\\.db|desktop\\.ini");
     final List<SiteFile> train = new ArrayList<>(), test = new ArrayList<>();
     final List<String> notes = new ArrayList<>();
     final Path path;
@@ -37,66 +34,47 @@ public final class SiteFiles {
     /** The call that tests on the validation files that were left out; null if there are none. */
     String validationCall;
 
-    private final List<String> patterns;
-    private final boolean shards;
+    private final Path tests;
+    private final FileSearch search;
+    private final boolean pairs, shards, lenient;
+
+    /** All files that were chosen in the folders, also those for validation that are not used. */
+    private final List<SiteFile> chosen = new ArrayList<>();
 
     /**
-     * Lists the files, and reads none.
+     * Lists the files of a table, and reads none.
      *
      * @param tests a file or folder of test rows, or null
      * @param patterns globs that choose the files in a folder; empty: its tables
      * @param pairs whether a name such as east_test.csv marks test rows, and shards are one table
-     * @param earlier whether shards count as any other files; see {@link ReaderRules#undeclared}
      */
-    public SiteFiles(Path path, Path tests, List<String> patterns, boolean pairs, boolean earlier) {
-        shards = pairs && !earlier;
+    public SiteFiles(Path path, Path tests, List<String> patterns, boolean pairs, ReaderRules rules) {
+        this(path, tests, patterns, pairs, rules, false);
+    }
+
+    private SiteFiles(Path path, Path tests, List<String> patterns, boolean pairs, ReaderRules rules, boolean texts) {
         this.path = path;
-        this.patterns = patterns;
+        this.tests = tests;
+        this.pairs = pairs;
+        shards = pairs && !rules.undeclared();
+        lenient = rules.lenient() || rules.undeclared();
+        search = new FileSearch(patterns, texts, shards, lenient);
         folder = Files.isDirectory(path);
         boolean testFolder = tests != null && Files.isDirectory(tests);
         if (!folder) train.add(SiteFile.alone(path));
-        else divide(chosen(path, tests), pairs, tests != null, testFolder);
-        if (testFolder) chosen(tests, path).forEach(file -> test.add(file.withoutPart()));
+        else divide(choose(path, tests), testFolder);
+        if (testFolder) choose(tests, path).forEach(file -> test.add(file.withoutPart()));
         else if (tests != null) test.add(SiteFile.alone(tests));
-        if (testFolder && test.isEmpty()) throw none(tests);
+        if (testFolder && test.isEmpty()) throw search.none(tests);
         Comparator<SiteFile> order = Comparator.comparing(SiteFile::site, NaturalOrder.comparator())
                 .thenComparing(SiteFile::name, NaturalOrder.comparator());
         train.sort(order);
         test.sort(order);
-        noteShards();
     }
 
-    private void noteShards() {
-        if (!folder && Shards.isShard(name()) && hasOtherShards())
-            notes.add("warning: this is only one part of a table; name its folder to read all parts");
-        List<SiteFile> pieces = train.stream().filter(SiteFile::shard).toList();
-        List<String> columns = pieces.stream()
-                .flatMap(file -> file.columns().keySet().stream())
-                .distinct()
-                .toList();
-        if (!columns.isEmpty())
-            notes.add(
-                    "read the names of folders as " + Cells.listed(columns) + "; clients(column) makes clients of one");
-        else if (pieces.size() > 1) notes.add("joined the shards " + names(pieces) + "; pairs(false) overrules");
-        for (String column : columns.stream()
-                .filter(new Shards(pieces.stream().map(SiteFile::name).toList())::mayMarkTests)
-                .toList())
-            notes.add("warning: the folders of " + Cells.shown(column)
-                    + " may mark test rows, but all are trained on; if so, name them split=train and split=test");
-        if (patterns.isEmpty())
-            notes.addAll(Shards.incomplete(Stream.concat(train.stream(), test.stream())
-                    .filter(file -> file.shard() && file.columns().isEmpty())
-                    .map(SiteFile::name)
-                    .toList()));
-    }
-
-    private boolean hasOtherShards() {
-        return Stream.ofNullable(path.toAbsolutePath().getParent().toFile().list())
-                        .flatMap(Stream::of)
-                        .filter(other ->
-                                Shards.isShard(other) && Shards.whole(other).equals(Shards.whole(name())))
-                        .count()
-                > 1;
+    /** Lists files of plain text, with the options that tables have. */
+    public static SiteFiles ofTexts(Path path, Path tests, List<String> patterns, boolean pairs, ReaderRules rules) {
+        return new SiteFiles(path, tests, patterns, pairs && !rules.lenient(), rules, true);
     }
 
     /** Refuses what is no glob. */
@@ -106,7 +84,7 @@ public final class SiteFiles {
                 "files(patterns) needs patterns such as \"*.txt\", got " + patterns);
         for (String glob : patterns)
             try {
-                matcher(glob);
+                FileSearch.matcher(Path.of(""), glob);
             } catch (PatternSyntaxException e) {
                 throw new IllegalArgumentException(
                         "files(patterns) needs patterns such as \"*.txt\", got " + Cells.shown(glob), e);
@@ -114,272 +92,230 @@ public final class SiteFiles {
         return patterns.stream().distinct().toList();
     }
 
-    private static PathMatcher matcher(String glob) {
-        return Path.of("").getFileSystem().getPathMatcher("glob:" + glob);
-    }
-
-    /** All files that will be read. */
-    public List<Path> all() {
-        return Stream.concat(train.stream(), test.stream()).map(SiteFile::file).toList();
-    }
-
-    /** Whether the training files name sites. A lone train.csv beside test.csv does not, nor do the shards of one table. */
-    public boolean namesSites() {
-        boolean oneTable = !train.isEmpty()
-                && train.stream()
-                        .allMatch(file -> file.site().equals(train.get(0).site()))
-                && train.stream().allMatch(SiteFile::shard);
-        return folder && !oneTable && !(train.size() == 1 && train.get(0).site().isEmpty());
-    }
-
-    String name() {
-        return name(path);
-    }
-
-    private static String name(Path path) {
-        return String.valueOf(path.toAbsolutePath().normalize().getFileName());
-    }
-
-    /** Refuses a folder without tables, with the same table in two formats, or with test shards that would be trained on. */
-    void requireTables() {
-        if (train.isEmpty()) throw none(path);
-        Shards.requireOneExport(
-                name(),
-                Stream.concat(train.stream(), test.stream())
-                        .filter(SiteFile::shard)
-                        .map(SiteFile::name)
-                        .toList());
-        List<SiteFile> lone =
-                train.stream().filter(file -> file.shard() && file.isHeldOut()).toList();
-        Records.require(
-                lone.isEmpty(),
-                name() + " needs training files beside " + names(lone) + ", got none of the same site;"
-                        + " choose the files with files(patterns), or call pairs(false) to train on them");
-        List<SiteFile> nameless = train.stream()
-                .filter(file -> file.shard() && file.site().isEmpty())
-                .toList();
-        Records.require(
-                nameless.isEmpty() || !namesSites(),
-                name() + " needs the shards of one table or files of sites, got both: " + names(train)
-                        + "; choose the files with files(patterns)");
-        Records.require(
-                train.stream()
-                                .map(file -> TableFiles.stem(file.name()))
-                                .distinct()
-                                .count()
-                        == train.size(),
-                name() + " needs one file for each client, got " + names(train));
-    }
-
-    private IllegalArgumentException none(Path place) {
-        String remedy = below(place, null).stream()
-                .filter(entry -> patterns.isEmpty() && Files.isRegularFile(place.resolve(entry)) && !isTable(entry))
-                .filter(entry ->
-                        !PROSE.matcher(String.valueOf(entry.getFileName())).matches())
-                .findFirst()
-                .map(entry -> "; if files such as " + Cells.shown(slashed(entry)) + " are tables, call "
-                        + Cells.call("files", glob(entry)))
-                .orElse("");
-        return new IllegalArgumentException("the folder " + name(place) + " needs "
-                + (patterns.isEmpty() ? "a .csv, .tsv or .data file" : "a file like " + Cells.listed(patterns))
-                + " for each client, got none" + remedy);
-    }
-
-    /** By default, the delimited files in the folder; else its other tables; else those in its subfolders. */
-    private List<SiteFile> chosen(Path place, Path other) {
-        List<Path> top = entries(place, 1, other);
-        Predicate<Path> isFile = entry -> !Files.isDirectory(place.resolve(entry));
-        List<Path> files;
-        if (patterns.isEmpty()) {
-            files = top.stream()
-                    .filter(isFile.and(
-                            entry -> DELIMITED.matcher(entry.toString()).find()))
-                    .toList();
-            if (files.isEmpty())
-                files = top.stream().filter(isFile.and(SiteFiles::isTable)).toList();
-            if (files.isEmpty())
-                files = below(place, other).stream()
-                        .filter(isFile.and(SiteFiles::isTable))
-                        .toList();
-            if (shards && place.equals(path) && named(place, files).stream().allMatch(SiteFile::isHeldOut))
-                files = withTrainingFiles(
-                        files,
-                        below(place, other).stream()
-                                .filter(isFile.and(SiteFiles::isTable))
-                                .toList());
-        } else {
-            List<PathMatcher> matchers =
-                    patterns.stream().map(SiteFiles::matcher).toList();
-            files = below(place, other).stream()
-                    .filter(isFile.and(entry -> matchers.stream().anyMatch(glob -> glob.matches(entry))))
-                    .filter(entry -> patterns.contains(slashed(entry))
-                            || !PROSE.matcher(String.valueOf(entry.getFileName()))
-                                    .matches())
-                    .toList();
-        }
-        nameTheRest(place, other, files);
-        return named(place, files);
-    }
-
-    private List<SiteFile> named(Path place, List<Path> files) {
-        return SiteFile.in(place, files.stream().map(SiteFiles::slashed).toList(), shards);
-    }
-
     /** The training files for a test.csv may have another format, or lie in a subfolder. */
-    private List<Path> withTrainingFiles(List<Path> tests, List<Path> tables) {
-        List<SiteFile> all = named(path, tables);
-        return IntStream.range(0, all.size())
-                .filter(k -> tests.contains(tables.get(k))
-                        || all.get(k).shard()
-                        || all.get(k).part() == SiteFile.Part.TRAIN)
-                .mapToObj(tables::get)
-                .toList();
+    private List<SiteFile> choose(Path place, Path other) {
+        List<String> names = search.chosen(place, other);
+        List<SiteFile> files = named(place, names);
+        if (shards
+                && search.patterns().isEmpty()
+                && place.equals(path)
+                && files.stream().allMatch(SiteFile::isHeldOut))
+            files = only(
+                    named(place, search.wanted(place, other)),
+                    file -> names.contains(file.name()) || file.shard() || file.part() == Part.TRAIN);
+        chosen.addAll(files);
+        return files;
     }
 
-    /** The entries of the subfolders too. Folders such as month=12 do not count towards the depth. */
-    private List<Path> below(Path place, Path other) {
-        List<Path> near = entries(place, MAX_DEPTH, other);
-        if (!shards || near.stream().allMatch(entry -> columnFolders(entry) == 0)) return near;
-        return entries(place, MAX_DEPTH + MAX_COLUMN_FOLDERS, other).stream()
-                .filter(entry -> entry.getNameCount() - columnFolders(entry) <= MAX_DEPTH)
-                .toList();
+    private List<SiteFile> named(Path place, List<String> names) {
+        return SiteFile.in(place, names, shards ? new Shards(names) : null, search::stem);
     }
 
-    private static long columnFolders(Path entry) {
-        return Stream.of(slashed(entry).split("/", -1)).filter(Shards::isColumn).count();
-    }
-
-    private static boolean isTable(Path file) {
-        String name = String.valueOf(file.getFileName());
-        return TableFiles.isTable(name) && !PROSE.matcher(name).matches();
-    }
-
-    /** Relative paths, without hidden ones and without {@code other}, which may be null. */
-    private static List<Path> entries(Path place, int depth, Path other) {
-        Path root = place.toAbsolutePath().normalize(),
-                excluded = other == null ? null : other.toAbsolutePath().normalize();
-        try (Stream<Path> all = Files.walk(root, depth, FileVisitOption.FOLLOW_LINKS)) {
-            List<Path> found = all.skip(1).limit(MAX_ENTRIES + 1).toList();
-            Records.require(
-                    found.size() <= MAX_ENTRIES,
-                    "the folder " + name(place) + " needs at most " + MAX_ENTRIES + " files, got more");
-            return found.stream()
-                    .filter(entry -> excluded == null || root.startsWith(excluded) || !entry.startsWith(excluded))
-                    .map(root::relativize)
-                    .filter(entry -> Stream.of(slashed(entry).split("/", -1)).noneMatch(HIDDEN.asMatchPredicate()))
-                    .sorted(Comparator.comparing(SiteFiles::slashed))
-                    .toList();
-        } catch (IOException e) {
-            throw Reading.unreadable(place, e);
-        } catch (UncheckedIOException e) {
-            throw Reading.unreadable(place, e.getCause());
-        }
-    }
-
-    private static String slashed(Path entry) {
-        return entry.toString().replace(entry.getFileSystem().getSeparator(), "/");
-    }
-
-    /** Names what lies beside the chosen files. Tables among that get a warning, unless the user chose the files. */
-    private void nameTheRest(Path place, Path other, List<Path> files) {
-        Set<Path> used = files.stream()
-                .flatMap(file -> Stream.iterate(file, part -> part != null, Path::getParent))
-                .collect(Collectors.toSet());
-        int depth = files.stream().mapToInt(Path::getNameCount).max().orElse(1);
-        List<String> rest = new ArrayList<>();
-        List<Path> tables = new ArrayList<>();
-        for (Path entry : entries(place, depth, other)) {
-            if (used.contains(entry) || (entry.getParent() != null && !used.contains(entry.getParent()))) continue;
-            boolean directory = Files.isDirectory(place.resolve(entry));
-            rest.add(slashed(entry) + (directory ? "/" : ""));
-            if (directory) firstTable(place.resolve(entry)).map(entry::resolve).forEach(tables::add);
-            else if (isTable(entry)) tables.add(entry);
-        }
-        if (rest.isEmpty()) return;
-        String where = place.equals(path) ? "" : " in " + name(place);
-        if (tables.isEmpty() || !patterns.isEmpty()) notes.add("left out " + Cells.listed(rest) + where);
-        else
-            notes.add("warning: left out " + Cells.listed(rest) + where + "; to read the tables among them, call "
-                    + Cells.call(
-                            "files",
-                            Stream.concat(files.stream(), tables.stream())
-                                    .map(SiteFiles::glob)
-                                    .distinct()
-                                    .toArray(String[]::new)));
-    }
-
-    private static Stream<Path> firstTable(Path directory) {
-        String[] names = directory.toFile().list(); // null if it cannot be read; it is named in any case
-        return Stream.ofNullable(names)
-                .flatMap(Stream::of)
-                .sorted()
-                .map(Path::of)
-                .filter(SiteFiles::isTable)
-                .limit(1);
-    }
-
-    /** Such as {@code *.csv}, below as many folders as the file is. */
-    private static String glob(Path file) {
-        String name = String.valueOf(file.getFileName());
-        return "*/".repeat(file.getNameCount() - 1) + "*"
-                + (TableFiles.isTable(name)
-                        ? name.substring(TableFiles.stem(name).length())
-                        : name.replaceFirst("^.*?(\\.\\p{Alpha}+)?$", "$1"));
-    }
-
-    /** Takes a file for test rows if its name says so, and its site has training rows. */
-    private void divide(List<SiteFile> files, boolean pairs, boolean testsGiven, boolean testFolder) {
-        Set<String> trained = sites(files, SiteFile.Part.TRAIN), plain = sites(files, SiteFile.Part.NONE);
+    /** Takes a file for test rows if its name says so, and other files have training rows. */
+    private void divide(List<SiteFile> files, boolean testFolder) {
+        Set<String> trained = sites(files, Part.TRAIN), plain = sites(files, Part.NONE);
         boolean oneTable = shards && trained.equals(Set.of("")) && plain.isEmpty();
-        List<SiteFile> tests = new ArrayList<>(), validation = new ArrayList<>(), rest = new ArrayList<>();
+        List<SiteFile> marked = new ArrayList<>(), validation = new ArrayList<>(), rest = new ArrayList<>();
         for (SiteFile file : files) {
-            String site = file.withoutPart().site();
-            boolean paired =
-                    oneTable || trained.contains(site) || (site.isEmpty() ? !trained.isEmpty() : plain.contains(site));
-            if (pairs && file.part() == SiteFile.Part.TEST && (paired || (site.isEmpty() && !plain.isEmpty())))
-                tests.add(file.withoutPart());
-            else if (pairs
-                    && file.part() == SiteFile.Part.VALIDATION
-                    && (paired || (shards && site.isEmpty() && !plain.isEmpty()))) validation.add(file.withoutPart());
-            else rest.add(file);
+            String site = file.bare();
+            boolean paired = oneTable
+                    || trained.contains(site)
+                    || (site.isEmpty() ? !trained.isEmpty() : plain.contains(site))
+                    || (site.isEmpty() && !plain.isEmpty() && (shards || file.part() == Part.TEST))
+                    || (!lenient && !trained.isEmpty() && file.looksHeldOut());
+            if (!pairs || !paired || !file.isHeldOut()) rest.add(file);
+            else (file.part() == Part.TEST ? marked : validation).add(file.withoutPart());
         }
         boolean divided = rest.size() < files.size();
-        rest.forEach(file -> train.add(
-                (divided || testFolder || file.shard()) && file.part() == SiteFile.Part.TRAIN
-                        ? file.withoutPart()
-                        : file));
-        List<SiteFile> lone = rest.stream().filter(SiteFile::looksHeldOut).toList();
-        if (pairs && !lone.isEmpty() && lone.size() < files.size())
-            notes.add("warning: trains on " + names(lone) + ", for which there is no training file of the same site;"
-                    + " choose the files with files(patterns), or call pairs(false) if this is right");
-        if (!testsGiven) test.addAll(tests.isEmpty() ? validation : tests);
-        if (!testsGiven && !tests.isEmpty() && !validation.isEmpty())
-            validationCall = Cells.call(
-                    "files",
-                    Stream.concat(rest.stream(), validation.stream())
-                            .map(SiteFile::glob)
-                            .distinct()
-                            .toArray(String[]::new));
+        for (SiteFile file : rest)
+            train.add((divided || testFolder || file.shard()) && file.part() == Part.TRAIN ? file.withoutPart() : file);
+        if (tests == null) test.addAll(marked.isEmpty() ? validation : marked);
+        if (tests == null && !marked.isEmpty() && !validation.isEmpty())
+            validationCall =
+                    filesCall(Stream.concat(rest.stream(), validation.stream()).map(SiteFile::glob));
         if (!test.isEmpty()) notes.add("tests on " + names(test) + "; pairs(false) overrules");
-        List<SiteFile> unused = Stream.concat(tests.stream(), validation.stream())
-                .filter(file -> !test.contains(file))
-                .toList();
+        List<SiteFile> unused = new ArrayList<>(tests == null ? List.of() : marked);
+        if (tests != null || !marked.isEmpty()) unused.addAll(validation);
         if (!unused.isEmpty()) notes.add("left out " + names(unused) + ", since other rows are for testing");
     }
 
-    private static Set<String> sites(List<SiteFile> files, SiteFile.Part part) {
+    private static Set<String> sites(List<SiteFile> files, Part part) {
         return files.stream()
                 .filter(file -> file.part() == part)
-                .map(file -> file.withoutPart().site())
+                .map(SiteFile::bare)
                 .collect(Collectors.toSet());
+    }
+
+    private static List<SiteFile> only(List<SiteFile> files, Predicate<SiteFile> kept) {
+        return files.stream().filter(kept).toList();
     }
 
     private static String names(List<SiteFile> files) {
         return Cells.listed(files.stream().map(SiteFile::name).toList());
     }
 
+    private static String filesCall(Stream<String> globs) {
+        return Cells.call("files", globs.distinct().toArray(String[]::new));
+    }
+
+    private Stream<SiteFile> used() {
+        return Stream.concat(train.stream(), test.stream());
+    }
+
+    /** All files that will be read. */
+    public List<Path> all() {
+        return used().map(SiteFile::file).toList();
+    }
+
+    /** The files for training or for testing, by the name of their site. */
+    public Map<String, List<Path>> bySite(boolean testing) {
+        return (testing ? test : train)
+                .stream()
+                        .collect(Collectors.groupingBy(
+                                SiteFile::site,
+                                LinkedHashMap::new,
+                                Collectors.mapping(SiteFile::file, Collectors.toList())));
+    }
+
     /** Whether files give the test rows. */
     public boolean hasTests() {
         return !test.isEmpty();
+    }
+
+    /** Whether the training files name sites. A lone train.csv beside test.csv does not, nor do the shards of one table. */
+    public boolean namesSites() {
+        if (train.isEmpty() || bySite(false).size() > 1) return true;
+        return folder
+                && !search.texts()
+                && !train.stream().allMatch(SiteFile::shard)
+                && !(train.size() == 1 && train.get(0).site().isEmpty());
+    }
+
+    String name() {
+        return FileTree.name(path);
+    }
+
+    /** Refuses names that leave in doubt which rows belong to the data, or which are for testing. Completes the notes. */
+    void requireTables() {
+        if (train.isEmpty()) throw search.none(path);
+        requireShards();
+        requireNoTestsTrained();
+        boolean loneTable = train.stream()
+                .anyMatch(file -> search.texts() && pairs
+                        ? file.part() == Part.TRAIN && !sites(train, Part.NONE).isEmpty()
+                        : file.site().isEmpty() && (file.shard() || !lenient));
+        Records.require(
+                !loneTable || bySite(false).size() == 1,
+                name() + " needs the files of one data set or files of sites, got both: " + names(train)
+                        + "; choose the files with files(patterns), or call pairs(false) to make each a client");
+        Records.require(
+                train.stream().map(file -> search.stem(file.name())).distinct().count() == train.size(),
+                name() + " needs one file for each client, got " + names(train)
+                        + "; choose the files with files(patterns)");
+        leftOut().note().ifPresent(note -> notes.add(0, note));
+    }
+
+    /** A folder that has only test files, or only validation files, was named to be trained on. */
+    private void requireNoTestsTrained() {
+        if (!pairs) return;
+        boolean marked = !sites(train, Part.TRAIN).isEmpty();
+        List<SiteFile> lone = only(
+                train,
+                file -> (file.shard() && file.isHeldOut())
+                        || (!lenient && (file.looksHeldOut() || (marked && file.isHeldOut()))));
+        boolean alike = lone.size() == chosen.size()
+                && lone.stream()
+                        .allMatch(file ->
+                                !file.shard() && file.part() == lone.get(0).part());
+        Records.require(
+                lone.isEmpty() || alike,
+                name() + " needs training files beside " + names(lone) + ", got none of the same site;"
+                        + " call test(file) to test on them, or pairs(false) to train on them");
+    }
+
+    private void requireShards() {
+        List<SiteFile> pieces = only(used().toList(), SiteFile::shard);
+        Shards.requireOneExport(name(), pieces.stream().map(SiteFile::name).toList());
+        if (!lenient && search.patterns().isEmpty())
+            Shards.requireAll(
+                    name(),
+                    pieces.stream()
+                            .filter(file -> file.columns().isEmpty())
+                            .map(SiteFile::name)
+                            .toList(),
+                    filesCall(used().map(SiteFile::glob)));
+        if (!lenient && pairs) named().filter(Files::isRegularFile).forEach(Shards::requireAlone);
+        List<String> columns = pieces.stream()
+                .flatMap(file -> file.columns().keySet().stream())
+                .distinct()
+                .toList();
+        if (!columns.isEmpty())
+            notes.add(
+                    "read the names of folders as " + Cells.listed(columns) + "; clients(column) makes clients of one");
+        else if (pieces.size() > 1) notes.add("joined the shards " + names(pieces) + "; pairs(false) overrules");
+    }
+
+    /** The files or folders that the user has named. */
+    private Stream<Path> named() {
+        return Stream.concat(Stream.of(path), Stream.ofNullable(tests));
+    }
+
+    private LeftOutFiles leftOut() {
+        return new LeftOutFiles(
+                named().toList(),
+                Stream.concat(chosen.stream(), used()).map(SiteFile::file).toList());
+    }
+
+    /** Refuses a folder of texts that leaves in doubt which of them are meant, and returns the notes on it. */
+    public List<String> requireTexts() {
+        requireTables();
+        requireNoOthers("texts", file -> true);
+        return notes;
+    }
+
+    /** Refuses a folder in which a table that was not chosen has most columns of one that was. */
+    void requireNoOtherTables(TextTable first, Function<SiteFile, TextTable> read) {
+        requireNoOthers("tables with the same columns", file -> {
+            try {
+                TextTable other = read.apply(file);
+                return 2
+                                * first.names().stream()
+                                        .filter(name -> other.find(name) >= 0)
+                                        .count()
+                        > first.names().size();
+            } catch (IllegalArgumentException | UncheckedIOException noSuchTable) {
+                return false; // a note names the file
+            }
+        });
+    }
+
+    private void requireNoOthers(String noun, Predicate<SiteFile> isData) {
+        if (lenient || !search.patterns().isEmpty() || chosen.isEmpty()) return;
+        Set<Path> rest = leftOut().paths();
+        List<SiteFile> others = named().filter(Files::isDirectory)
+                .map(FileTree::absolute)
+                .flatMap(place -> rest.stream()
+                        .filter(entry -> entry.startsWith(place))
+                        .flatMap(entry -> search.first(place, entry).stream())
+                        .map(name -> named(place, List.of(name)).get(0)))
+                .filter(file -> chosen.stream().noneMatch(one -> isCopy(file.file(), one.file())) && isData.test(file))
+                .toList();
+        if (others.isEmpty()) return;
+        Function<Stream<SiteFile>, String> call = files -> filesCall(files.map(file -> FileSearch.glob(file.name())));
+        throw new IllegalArgumentException(
+                name() + " needs its data in one format and at one depth, got further " + noun
+                        + ": " + names(others) + "; call " + call.apply(Stream.concat(chosen.stream(), others.stream()))
+                        + " to read them too, or " + call.apply(chosen.stream()) + " to leave them out");
+    }
+
+    /** Whether a file is another one in a second format, or has its name and its bytes. */
+    private boolean isCopy(Path file, Path of) {
+        try {
+            return search.stem(file.toString())
+                            .equals(search.stem(FileTree.absolute(of).toString()))
+                    || (file.getFileName().equals(of.getFileName()) && Files.mismatch(file, of) < 0);
+        } catch (IOException e) {
+            throw Reading.unreadable(file, e);
+        }
     }
 }

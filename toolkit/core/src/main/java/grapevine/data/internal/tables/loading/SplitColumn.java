@@ -101,11 +101,10 @@ final class SplitColumn {
 
     /** A few stray cells do not hide the column. */
     private static boolean marksParts(List<TextTable> tables, String column) {
-        if (tables.get(0)
-                .sample(column)
+        if (tables.stream().allMatch(table -> table.sample(column)
                 .head(MOST_WORDS)
                 .rowsWith(cell -> cell.isEmpty() || part(column, cell) != null)
-                .isEmpty()) return false;
+                .isEmpty())) return false;
         Map<String, Integer> counts = new HashMap<>();
         for (TextColumn text : TextTable.samples(tables, column))
             for (TextColumn.Cursor cell = text.cursor(); cell.advance(); ) {

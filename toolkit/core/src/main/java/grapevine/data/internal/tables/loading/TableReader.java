@@ -91,6 +91,9 @@ public final class TableReader {
             notes.clear();
             tables = tables(files, selection.knowing(categories.stream()), notes);
         }
+        TextTable first = tables.get(0);
+        files.requireNoOtherTables(
+                first, file -> file.read(dialect.asHint(first.names()), selection, budget, note -> {}));
         notes.forEach(Runnable::run);
         return tables;
     }
@@ -159,13 +162,14 @@ public final class TableReader {
     /** Reads one column as texts, with the classes and clients that {@link #read(SiteFiles)} gives their rows. */
     public TextRows readTexts(SiteFiles files, String column) {
         String name = files.name();
-        List<String> all = Stream.of(List.of(options.label(), column), options.otherColumns())
+        List<String> all = Stream.of(options.labels(), List.of(column), options.otherColumns())
                 .flatMap(List::stream)
                 .toList();
         Selection selection = Selection.of(options, all, List.of(), Advice.ALL);
+        String filled = options.label() == null ? column : options.label(); // in each row that is an example
         if (!options.earlier())
-            selection = selection.rowByRow(
-                    cell -> !cell.isEmpty() || options.edits().mentions(options.label(), cell));
+            selection = Records.with(selection, "label", filled)
+                    .rowByRow(cell -> !cell.isEmpty() || options.edits().mentions(filled, cell));
         List<TextTable> tables = tables(files, selection);
         for (TextTable table : tables)
             Records.require(

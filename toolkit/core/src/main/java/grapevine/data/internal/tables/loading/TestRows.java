@@ -72,7 +72,8 @@ final class TestRows {
     /** The rows as texts. */
     List<TextRows.Row> texts(TextSchema schema, String column) {
         List<TextRows.Row> rows = each(List.of(column), List.of(schema.label.encoding), (table, notes) -> {
-                    double[] labels = labels(table, schema.label, notes);
+                    double[] labels =
+                            options.label() == null ? new double[table.rows()] : labels(table, schema.label, notes);
                     return TextSchema.rows(
                             schema.texts(List.of(table), notes), labels, clients(table, schema.clients, notes));
                 })
@@ -136,7 +137,7 @@ final class TestRows {
     /** Reads and corrects each table, makes something of it, and passes on the notes about it. */
     private <T> List<T> each(List<String> columns, List<ColumnEncoding> trained, BiFunction<TextTable, Report, T> use) {
         List<String> needed =
-                Stream.concat(Stream.of(options.label()), columns.stream()).toList();
+                Stream.concat(options.labels().stream(), columns.stream()).toList();
         Selection selection = Selection.of(options, needed, options.otherColumns(), Advice.IN_ERRORS)
                 .knowing(trained.stream().flatMap(ColumnEncoding::categories));
         List<T> results = new ArrayList<>();

@@ -11,7 +11,7 @@ import java.util.List;
  * @param clients their names; empty if the table names none
  * @param train the rows for training
  * @param test the rows for testing
- * @param notes the reader's guesses and warnings
+ * @param notes what the reader has done
  */
 public record TextRows(
         String name,

@@ -22,6 +22,8 @@ import java.util.stream.IntStream;
 /** The columns of tables of which one column is read as texts: these, their classes and their clients. */
 final class TextSchema {
     final List<String> texts;
+
+    /** Without a column of labels, all texts have one class. */
     final TypedColumn label;
 
     /** Null if neither a column nor the files name the clients. */
@@ -42,12 +44,16 @@ final class TextSchema {
         this.options = options;
         TextTable first = tables.get(0);
         Records.require(
-                first.find(column) != first.find(options.label()),
+                options.label() == null || first.find(column) != first.find(options.label()),
                 "texts(column) needs another column than the label, got " + Cells.shown(column));
         ColumnTypes types = new ColumnTypes(name, options, report);
-        label = saved.map(inputs -> TypedColumn.read(inputs.label(), tables, options.format(), report))
-                .orElseGet(() ->
-                        types.label(TextTable.parts(tables, options.label()), options.isWords(first, options.label())));
+        label = options.label() == null
+                ? new TypedColumn(
+                        ColumnEncoding.ofWords("", List.of("text"), true),
+                        new double[tables.stream().mapToInt(TextTable::rows).sum()])
+                : saved.map(inputs -> TypedColumn.read(inputs.label(), tables, options.format(), report))
+                        .orElseGet(() -> types.label(
+                                TextTable.parts(tables, options.label()), options.isWords(first, options.label())));
         clients = types.clients(tables);
         texts = texts(tables, report);
         Records.require(
@@ -56,7 +62,7 @@ final class TextSchema {
                         + " measurements; call target(Target.CLASSES) if they are classes");
         report.requireNoProblems();
         Records.require(
-                label.encoding.width() >= 2,
+                options.label() == null || label.encoding.width() >= 2,
                 name + " needs at least 2 different labels in " + options.label() + ", got " + label.encoding.words());
         CategoryMismatch.doubt(label, new Sites(tables, clients), List.of(), report);
         report.requireNoProblems();
