@@ -383,11 +383,14 @@ public final class Experiment {
      * Starts all clients at the weights in a safetensors file, from {@code run.model().save(path)} or from PyTorch. If
      * the file names its model, that is the default for {@code model(name)}.
      *
-     * <p>It reads float32, float16, bfloat16 and float64. For another table with the same columns and units, the first
-     * and last layers of a named model are rewritten for the new order and scaling, so that it starts by predicting as
-     * it did. New categories start with the weight 0. Your own block needs the same features in the same order. With
-     * any other data, the weights stay as they are, and you get a warning if the scaling or the classes differ. The
-     * same classes in another order are refused.
+     * <p>It reads float32, float16, bfloat16 and float64. A saved model is joined with the data by name: columns, words,
+     * classes, labels and a table's target. Its first and last layers are rewritten for the new order and scaling, so
+     * that it starts by predicting as it did. A new word, label or target starts with the weights 0, and a new class
+     * with the mean of the saved ones. Other columns, types and units are refused.
+     *
+     * <p>This needs dense layers at both ends. With other layers, the data must have the same order, and the weights
+     * stay as they are if the data are standardised as the saved ones were. A block that computes something else from
+     * the same weights is refused. Weights from PyTorch carry no names of classes, and are used as they are.
      *
      * <p>A saved run resumes without the file. New runs, sweeps, jobs and {@code Run.from(picture)} need it unchanged.
      *

@@ -7,13 +7,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ai.djl.nn.Activation;
+import ai.djl.nn.SequentialBlock;
 import grapevine.channel.TopK;
 import grapevine.data.Csv;
 import grapevine.data.Dataset;
+import grapevine.data.Digits;
+import grapevine.data.Samples;
 import grapevine.data.Showers;
 import grapevine.data.Source;
 import grapevine.data.Standardised;
 import grapevine.data.Target;
+import grapevine.data.internal.labels.LabelSpace;
+import grapevine.data.internal.tables.Metadata;
 import grapevine.internal.code.Text;
 import grapevine.internal.saving.RunIdentity;
 import grapevine.internal.saving.SavedRuns;
@@ -21,7 +27,13 @@ import grapevine.tasks.Models;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -118,11 +130,6 @@ class StartFromTest {
                 refusal(() -> start.model("mlp(4)").run(0)));
         assertReason("missing weights [5.weight, 5.bias], unexpected weights []", start.model("mlp(3, 2)"));
         assertReason("got differentStarts(); leave out one of the two", start.differentStarts());
-        Dataset data = DATA.load();
-        List<String> swapped = List.of(data.classes().get(1), data.classes().get(0));
-        assertReason(
-                "class 1 is " + swapped.get(1) + " in the file and " + swapped.get(0) + " in the data",
-                start.data(new Dataset("swapped", data.shape(), swapped, data.train(), data.test())));
     }
 
     @Test
@@ -143,18 +150,114 @@ class StartFromTest {
                 var same = RING.data(before).startFrom(file).run(0).model(0).weights();
                 model.weights().forEach((part, values) -> assertArrayEquals(values, same.get(part)));
             }
-        Csv grams = table("grams", "x,soil,y\n1.5 g,clay,10\n2 g,sand,30\n7 g,peat,20\n4 g,clay,70\n");
+        Csv grams = table("grams", "x,soil,y\n1500 g,clay,10\n2000 g,sand,30\n7000 g,peat,20\n4000 g,clay,70\n");
         assertReason("the data lack x as number", RING.data(grams).startFrom(file));
     }
 
     @Test
-    void ownBlocksNeedTheFeaturesInTheSameOrder() throws IOException {
-        String rows = "1.5,2,1\n2,1.5,5\n3,3,2\n1,0,9\n";
-        Experiment own = RING.model(() -> Models.affine(1));
-        own.data(table("ab", "a,b,y\n" + rows)).run(0).model().save(file);
+    void aTargetIsJoinedByItsNameAndUnit() throws IOException {
+        String rows = "1.5,10 kg\n2,30 kg\n7,20 kg\n4,70 kg\n";
+        RING.data(table("kg", "x,y\n" + rows)).model("linear").run(2).model().save(file);
         assertReason(
-                "feature 1 is a in the file and b in the data",
-                own.data(table("ba", "b,a,y\n" + rows)).startFrom(file));
+                "it predicts y in kg, and the data have it in lb",
+                RING.data(table("lb", "x,y\n" + rows.replace("kg", "lb"))).startFrom(file));
+        Path other = Files.writeString(folder.resolve("z.csv"), "x,z\n" + rows);
+        assertReason(
+                "give them the same names, or leave startFrom out",
+                RING.data(new Csv(other, "z").target(Target.NUMBER).test(other)).startFrom(file));
+    }
+
+    @Test
+    void aClassKeepsItsOutputWhateverTheOtherClassesAre() {
+        SplittableRandom random = new SplittableRandom(0);
+        List<String> known = List.of("ant", "bee", "cat", "dog");
+        float[] pixels = new float[8 * 256];
+        for (int k = 0; k < pixels.length; k++) pixels[k] = random.nextFloat();
+        Samples images = new Samples(pixels, new int[] {0, 1, 0, 1, 0, 1, 0, 1});
+        Function<List<String>, Experiment> on =
+                classes -> RING.data(new Dataset("own", List.of(1, 16, 16), classes, images, images));
+        for (String name : List.of("softmax", "mlp(3)", "leNet", "own")) {
+            Experiment first = name.equals("own")
+                    ? on.apply(known).model(() -> Models.mlp(4, 3))
+                    : on.apply(known).model(name);
+            float[][] before = first.run(1).model().predict(images).outputs();
+            first.run(1).model().save(file);
+            List<String> classes = new ArrayList<>(List.of("Bee", "cat", "dog", "eel"));
+            if (!name.equals("own")) classes.add("fox");
+            Collections.shuffle(classes, new Random(random.nextLong()));
+            Experiment second =
+                    name.equals("own") ? on.apply(classes).model(() -> Models.mlp(4, 3)) : on.apply(classes);
+            float[][] after =
+                    second.startFrom(file).run(0).model().predict(images).outputs();
+            for (int i = 0; i < 8; i++)
+                for (int c = 0; c < classes.size(); c++) {
+                    int old = known.indexOf(classes.get(c).toLowerCase(Locale.ROOT));
+                    float mean = (before[i][0] + before[i][1] + before[i][2] + before[i][3]) / 4;
+                    assertEquals(old < 0 ? mean : before[i][old], after[i][c], 1e-4, name);
+                }
+        }
+    }
+
+    @Test
+    void labelsAreJoinedByNameAndANewOneIsUndecided() {
+        Samples rows = Samples.numeric(new float[] {1, 2, 3, 4}, new float[] {1, 0, 0, 1, 1, 1, 0, 0}, 4);
+        Function<List<String>, Experiment> on = names -> RING.data(new Dataset(
+                "own",
+                List.of(1),
+                List.of("a", "b"),
+                rows,
+                rows,
+                Metadata.NONE.with("labelSpace", new LabelSpace(LabelSpace.Kind.MULTI_LABEL, names))));
+        var model = on.apply(List.of("red", "round")).model("linear").run(2).model();
+        var start = on.apply(List.of("round", "soft"))
+                .startFrom(model.save(file))
+                .run(0)
+                .model();
+        assertArrayEquals(
+                new float[] {model.predict(rows).outputs()[0][1], 0},
+                start.predict(rows).outputs()[0],
+                1e-6f);
+    }
+
+    @Test
+    void standardisedFeaturesAreAbsorbedOrMustBeStandardisedAgain() {
+        var model = RING.model("mlp(3)").run(2).model();
+        var start = RING.data(new Standardised(DATA))
+                .startFrom(model.save(file))
+                .run(0)
+                .model();
+        double[] example = new double[10];
+        assertArrayEquals(
+                model.predict(example).probabilities()[0],
+                start.predict(example).probabilities()[0],
+                1e-4);
+        Source digits = new Digits(8, 4, 0);
+        RING.data(digits).model("leNet").run(0).model().save(file);
+        assertReason(
+                "leave Standardised(...) out",
+                RING.data(new Standardised(digits)).startFrom(file));
+    }
+
+    @Test
+    void anOwnBlockFollowsItsColumnsIfItBeginsWithADenseLayer() throws IOException {
+        Csv ab = table("ab", "a,b,y\n1.5,2,1\n2,1.5,5\n3,3,2\n1,0,9\n"),
+                ba = table("ba", "b,a,y\n15,2,10\n2,1.5,5\n3,7,2\n1,0,9\n");
+        Experiment dense = RING.model(() -> Models.affine(1)),
+                bent =
+                        RING.model(() ->
+                                new SequentialBlock().add(Activation::tanh).add(Models.affine(1)));
+        var model = dense.data(ab).run(1).model();
+        assertArrayEquals(
+                model.predict(ab.file()).values(),
+                dense.data(ba)
+                        .startFrom(model.save(file))
+                        .run(0)
+                        .model()
+                        .predict(ab.file())
+                        .values(),
+                1e-4);
+        bent.data(ab).run(1).model().save(file);
+        assertReason("give the table the features a, b", bent.data(ba).startFrom(file));
     }
 
     private Csv table(String name, String text) throws IOException {

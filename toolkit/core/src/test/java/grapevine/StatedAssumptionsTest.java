@@ -1,5 +1,6 @@
 package grapevine;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,6 +14,7 @@ import grapevine.data.Digits;
 import grapevine.data.Npz;
 import grapevine.data.Standardised;
 import grapevine.fixtures.NpzFiles;
+import grapevine.fixtures.Refusals;
 import grapevine.fixtures.StandardError;
 import grapevine.graph.Topology;
 import grapevine.inference.TrainedModel;
@@ -125,7 +127,8 @@ class StatedAssumptionsTest {
     void arraysSayThatAVeryCommonRowIsTakenForDifferentCases() {
         Npz arrays = new NpzFiles(folder)
                 .write(250, List.of(3), k -> k < 150 ? 0 : random.nextGaussian(), List.of(), k -> k < 50 ? 0 : k % 2);
-        assertSaid(1, "a row that occurs 50 times is taken for different cases", arrays::load);
+        assertTrue(
+                arrays.load().notes().toString().contains("a row that occurs 50 times is taken for different cases"));
     }
 
     /** Takes images of 5 x 5 pixels with their three channels last, as an exported model may. */
@@ -142,28 +145,36 @@ class StatedAssumptionsTest {
 
     @Test
     @Tag("slow")
-    void aFileOfNumbersSaysThatItsEmptyRowsGetNoPrediction() {
-        Npz arrays = new NpzFiles(folder).write(20, List.of(2), k -> random.nextGaussian(), List.of(), k -> k % 2);
-        try (Run run = Experiment.complete(2).data(arrays).run(0)) {
-            TrainedModel model = run.model();
-            assertSaid(1, "no prediction, the first in line 2", () -> model.predict(file("0,1 /  / 1,0 /  / 1,1")));
-            assertSaid(0, "no prediction", () -> model.predict(file("0,1 / 1,0 /  / ")));
+    void anEmptyLineInAFileOfNumbersIsARowOnlyIfRowsHaveOneNumber() {
+        for (int width : new int[] {1, 2}) {
+            Npz arrays =
+                    new NpzFiles(folder).write(20, List.of(width), k -> random.nextGaussian(), List.of(), k -> k % 2);
+            try (Run run = Experiment.complete(2).data(arrays).run(0)) {
+                TrainedModel model = run.model();
+                if (width == 2)
+                    assertEquals(3, model.predict(file("0,1 /  / 1,0 /  / 1,1")).size());
+                else Refusals.refused("own.csv line 2 needs a number, got none", () -> model.predict(file("0 /  / 1")));
+            }
         }
     }
 
     @Test
     @Tag("slow")
-    void aModelWithItsChannelsLastSaysInWhichOrderItTakesNumbers() {
+    void aModelWithItsChannelsLastMustBeToldTheOrderOfNumbers() {
         Experiment images = Experiment.complete(2)
                 .data(new NpzFiles(folder)
                         .write(20, List.of(5, 5, 3), k -> random.nextDouble(), List.of(), k -> k % 2));
         try (Run last = images.model(ChannelsLastBlock::new).run(0);
                 Run first = images.run(0)) {
             TrainedModel model = last.model();
-            assertSaid(1, "channel by channel", () -> {
-                model.predict(new double[75]);
-                model.gradient(new double[75], 0, 1);
-            });
+            double[] pixels = random.doubles(75).toArray(), planes = new double[75];
+            for (int k = 0; k < 75; k++) planes[k % 3 * 25 + k / 3] = pixels[k];
+            assertTrue(Refusals.refusal(() -> model.predict(pixels)).contains("call channelsLast(true) for"));
+            TrainedModel byPixel = model.channelsLast(true), byChannel = model.channelsLast(false);
+            assertArrayEquals(
+                    byChannel.predict(planes).outputs(), byPixel.predict(pixels).outputs());
+            double[] slopes = byPixel.gradient(pixels, 0, 1), expected = byChannel.gradient(planes, 0, 1);
+            for (int k = 0; k < 75; k++) assertEquals(expected[k % 3 * 25 + k / 3], slopes[k]);
             assertSaid(0, "channel", () -> first.model().predict(new double[75]));
         }
     }

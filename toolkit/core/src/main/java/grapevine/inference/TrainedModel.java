@@ -4,7 +4,6 @@ import static grapevine.core.Records.require;
 
 import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Block;
-import grapevine.base.internal.UserNotes;
 import grapevine.base.internal.files.FileNames;
 import grapevine.charts.internal.card.Cards;
 import grapevine.data.Csv;
@@ -37,6 +36,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tech.tablesaw.api.Table;
 
@@ -68,11 +68,17 @@ public final class TrainedModel {
 
     private final Predictor predictor;
     private final InputEncoding input;
+    private final Boolean channelsLast; // null: not said
     private volatile boolean orderChecked;
 
     /** For the toolkit's own use; call {@code run.model()} or {@link #load(Path)}. */
     public TrainedModel(Predictor predictor) {
+        this(predictor, null);
+    }
+
+    private TrainedModel(Predictor predictor, Boolean channelsLast) {
         this.predictor = predictor;
+        this.channelsLast = channelsLast;
         this.input = predictor.description().input();
     }
 
@@ -212,7 +218,7 @@ public final class TrainedModel {
 
     /**
      * Predicts examples given as numbers before any standardisation: the values of {@link #columns()}, features in
-     * their order, or pixels in [0, 1], channel by channel and row by row.
+     * their order, or pixels in [0, 1], channel by channel and row by row, unless you call {@link #channelsLast}.
      *
      * @throws IllegalArgumentException if an example has the wrong length or an impossible number
      */
@@ -221,18 +227,44 @@ public final class TrainedModel {
         return predictEncoded(encodeNumbers(examples));
     }
 
-    /** A model that was written for channels last invites numbers in that order, which cannot be told from the other. */
+    /**
+     * The same model, which takes the numbers of an image pixel by pixel, as in an array of the shape (height, width,
+     * channels), or with false channel by channel. A network that has its own channels last must be told one or the other.
+     *
+     * @throws IllegalArgumentException if the model takes no images
+     */
+    public TrainedModel channelsLast(boolean last) {
+        require(input.shape().size() == 3, "channelsLast(last) needs a model of images, got one for " + input);
+        return new TrainedModel(predictor, last);
+    }
+
+    /** A network that was written for channels last invites numbers in that order, which cannot be told from the other. */
     private float[] encodeNumbers(double[]... examples) {
         List<Integer> shape = input.shape();
-        if (!orderChecked && shape.size() == 3 && shape.get(0) > 1) {
-            orderChecked = true;
+        if (channelsLast == null && !orderChecked && shape.size() == 3 && shape.get(0) > 1) {
             Shape batch = new Shape(1, shape.get(0), shape.get(1), shape.get(2));
-            if (InputLayout.of(predictor.block().get(), batch) == InputLayout.CHANNELS_LAST)
-                UserNotes.print(
-                        "An array of numbers is read channel by channel, in the shape " + shape
-                                + ", although the model has its channels last; predict(file) takes a .npy file with the model's axes.");
+            require(
+                    InputLayout.of(predictor.block().get(), batch) != InputLayout.CHANNELS_LAST,
+                    "an image as numbers needs the order of its axes, got none for a network with its channels last; call"
+                            + " channelsLast(true) for (height, width, channels), or channelsLast(false) for (channels, height, width)");
+            orderChecked = true;
         }
-        return input.encode(examples);
+        return input.encode(
+                Arrays.stream(examples).map(example -> reordered(example, true)).toArray(double[][]::new));
+    }
+
+    /** The user's numbers of an image with their channels first, or back in the user's order. */
+    private double[] reordered(double[] numbers, boolean first) {
+        if (!Boolean.TRUE.equals(channelsLast) || numbers == null || numbers.length != input.width()) return numbers;
+        int
+                columns =
+                        first
+                                ? input.shape().get(0)
+                                : numbers.length / input.shape().get(0),
+                rows = numbers.length / columns;
+        return IntStream.range(0, numbers.length)
+                .mapToDouble(k -> numbers[k % rows * columns + k / rows])
+                .toArray();
     }
 
     /**
@@ -270,7 +302,7 @@ public final class TrainedModel {
         float[] slopes = predictor.gradient(encodeNumbers(new double[][] {example}), factors);
         double[] gradient = new double[units.length];
         Arrays.setAll(gradient, k -> slopes[k] / units[k]);
-        return gradient;
+        return reordered(gradient, false);
     }
 
     /**

@@ -190,7 +190,9 @@ class SelectAndScaleTest {
                 .getMessage()
                 .contains("got no column site and no file of such a name"));
         Experiment pooled = pair.data(sites(SITES).select("dose")).startFrom(file);
-        assertTrue(StandardError.linesOf(() -> pooled.run(0).close()).toString().contains("another scaling"));
+        assertTrue(assertThrows(IllegalArgumentException.class, () -> pooled.run(0))
+                .getMessage()
+                .endsWith("call scaleBySite(true) on the table"));
         assertTrue(StandardError.linesOf(
                         () -> pair.trainWith(new DpSgd(1, 1)).batch(1).run(1).close())
                 .toString()

@@ -40,10 +40,10 @@ import java.util.function.Supplier;
  * grapevine.tasks.Architectures} gives clients different ranks. The data are texts, and the score is {@code perplexity}. Hu et al., <a href="https://arxiv.org/abs/2106.09685">LoRA:
  * Low-Rank Adaptation of Large Language Models</a>, ICLR 2022, equation (3).
  *
- * <p>{@code startFrom(file)} checks PEFT's {@code adapter_config.json}, and warns without it, since the tensors do not
+ * <p>{@code startFrom(file)} checks PEFT's {@code adapter_config.json}, and needs it, since the tensors do not
  * show their alpha. For {@code use_rslora}, the alpha here is {@code lora_alpha} times the root of {@code r}. Repeat
- * {@code target_modules} and {@code layers_to_transform} with {@code targets} and {@code layers}. {@code lora_dropout}
- * and another base model get a warning. {@code use_dora}, {@code alpha_pattern}, {@code rank_pattern}, {@code bias},
+ * {@code target_modules} and {@code layers_to_transform} with {@code targets} and {@code layers}. Training goes on
+ * without {@code lora_dropout}. Another base model, {@code use_dora}, {@code alpha_pattern}, {@code rank_pattern}, {@code bias},
  * {@code modules_to_save}, an initialisation that changes the frozen weights, and any unknown setting that is on are
  * refused. {@code LoraTest}, {@code PeftFilesTest} and {@code FrozenWeightsTest} compare losses, gradients and
  * generated text with transformers and PEFT.

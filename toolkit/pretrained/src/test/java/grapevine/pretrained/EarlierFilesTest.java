@@ -91,10 +91,11 @@ class EarlierFilesTest {
                 recorded("resnet.safetensors"),
                 TrainedModel.load(tuned, resNet()).predict(PHOTO).probabilities()[0],
                 1e-5);
-        assertContains(
-                "trained on images of the shape [3, 32, 32], and these have [3, 64, 64]",
-                printed(() ->
-                        TWO.data(PHOTOS).model(resNet()).startFrom(tuned).run(0).close()));
+        try (Run larger = TWO.data(PHOTOS).model(resNet()).startFrom(tuned).run(0)) {
+            assertArrayEquals(
+                    TrainedModel.load(tuned, resNet()).weights().get("fc.weight"),
+                    larger.model().weights().get("fc.weight"));
+        }
         assertContains("add size(32) to the folder", printed(() -> TrainedModel.load(head)));
         assertArrayEquals(
                 recorded("features.safetensors"),

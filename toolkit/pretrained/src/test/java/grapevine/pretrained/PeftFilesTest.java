@@ -95,14 +95,11 @@ class PeftFilesTest {
 
     @Test
     @Tag("slow")
-    void missingSettingsAndDropoutArePointedOut() throws IOException {
-        assertContains(
-                "without an adapter_config.json", printed(() -> start(lora).close()));
+    void missingSettingsAreRefusedAndDropoutChangesNoWeight() throws IOException {
+        assertContains("put PEFT's adapter_config.json beside it", refusal(() -> start(lora)));
         configure("plain");
-        assertFalse(printed(() -> start(lora.alpha(32)).close()).contains("adapter_model"));
         TinyModels.edit(config, json -> json.addProperty("lora_dropout", 0.1));
-        assertContains(
-                "its lora_dropout is 0.1", printed(() -> start(lora.alpha(32)).close()));
+        assertFalse(printed(() -> assertLoss("plain", 32)).contains("adapter_model"));
     }
 
     @Test

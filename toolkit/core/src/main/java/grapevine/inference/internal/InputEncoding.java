@@ -22,7 +22,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -241,15 +240,6 @@ public record InputEncoding(
             if (!scales.isEmpty()) features[k] = (float) scales.get(k % width).apply(features[k]);
         }
         return features;
-    }
-
-    boolean scalesLike(InputEncoding other) {
-        return scales.equals(other.scales)
-                && (table == null
-                        ? other.table == null
-                        : other.table != null
-                                && table.columns().equals(other.table.columns())
-                                && Objects.equals(table.bySite(), other.table.bySite()));
     }
 
     @Override

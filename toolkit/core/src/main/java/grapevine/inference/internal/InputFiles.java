@@ -14,6 +14,7 @@ import java.nio.FloatBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -58,8 +59,7 @@ public final class InputFiles {
                         + " they were and call predict(new double[] {...})");
         ImageEncoding encoding = ImageEncoding.of(input.shape());
         boolean folder = Files.isDirectory(place);
-        List<Path> images = folder ? ImageFolderReader.images(place) : List.of(place);
-        require(!images.isEmpty(), "predict(file) needs a folder with images, got none in " + place);
+        List<Path> images = ImageFolderReader.toPredict("predict(file)", place);
         int step = Math.max(1, CHUNK / input.width());
         for (int from = 0; from < images.size(); from += step) {
             List<Path> some = images.subList(from, Math.min(images.size(), from + step));
@@ -71,13 +71,15 @@ public final class InputFiles {
                 .toList();
     }
 
-    /** Features without names are known only by their position, so no other column is allowed. */
+    /** Features without names are known only by their position, so no other column is allowed. An empty line is a row only if rows have one number. */
     private static float[] numbers(Path file, int width) {
         List<String> pandasHeader =
                 IntStream.range(0, width).mapToObj(Integer::toString).toList();
         List<float[]> rows = new ArrayList<>();
 
+        BitSet filled = new BitSet();
         Reading.lines(file, (line, text) -> {
+            filled.set(line);
             List<String> cells = List.of(SEPARATOR.split(text.strip(), -1));
             if (cells.size() != width)
                 throw Reading.bad(
@@ -94,7 +96,8 @@ public final class InputFiles {
             rows.add(row);
         });
         require(!rows.isEmpty(), file.getFileName() + " needs at least 1 row, got none");
-
+        int empty = filled.nextClearBit(filled.nextSetBit(0));
+        if (width == 1 && empty < filled.length()) throw Reading.bad(file, empty, "a number", "none");
         return joined(rows, width);
     }
 

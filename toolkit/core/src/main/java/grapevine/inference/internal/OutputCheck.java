@@ -25,12 +25,9 @@ final class OutputCheck {
 
     /** None if the block refuses the input or overflows. */
     private static List<Float> outputs(Predictor model) {
-        Random random = new Random(0);
-        float[] input = new float[model.description().input().width()];
-        for (int k = 0; k < input.length; k++) input[k] = random.nextInt(2); // also fit as pixels and as tokens
         float[] all;
         try {
-            all = model.outputs(input)[0];
+            all = model.outputs(input(model.description().input().width()))[0];
         } catch (IllegalArgumentException refused) {
             return List.of();
         }
@@ -39,6 +36,23 @@ final class OutputCheck {
                 .mapToObj(k -> all[(int) ((long) k * all.length / count)])
                 .toList();
         return some.stream().allMatch(Float::isFinite) ? some : List.of();
+    }
+
+    /** The fixed input. */
+    static float[] input(int width) {
+        Random random = new Random(0);
+        float[] input = new float[width];
+        for (int k = 0; k < width; k++) input[k] = random.nextInt(2); // also fit as pixels and as tokens
+        return input;
+    }
+
+    /** Whether two rows of outputs differ only by rounding. */
+    static boolean agree(float[] then, float[] now) {
+        return agree(boxed(then), boxed(now));
+    }
+
+    private static List<Float> boxed(float[] outputs) {
+        return IntStream.range(0, outputs.length).mapToObj(k -> outputs[k]).toList();
     }
 
     private static boolean agree(List<Float> then, List<Float> now) {

@@ -2,10 +2,13 @@ package grapevine.inference.internal;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.stored.Added;
 import grapevine.base.internal.stored.Persistent;
 import grapevine.data.Dataset;
 import grapevine.data.internal.labels.LabelSpace;
+import grapevine.data.internal.tables.ColumnEncoding;
 import grapevine.data.internal.tables.Scaling;
+import grapevine.data.internal.tables.SourceInputs;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -17,9 +20,10 @@ import java.util.stream.Stream;
  * @param width the number of outputs per example; for a class per token, the number of tokens
  * @param classes the names of the classes or labels; empty for the other kinds
  * @param targetScale how numeric targets were standardised
+ * @param unit of a table's numeric target; null if it names none
  */
 @Persistent("model files")
-public record OutputEncoding(Kind kind, int width, List<String> classes, Scaling targetScale) {
+public record OutputEncoding(Kind kind, int width, List<String> classes, Scaling targetScale, @Added String unit) {
 
     /** A logit per class, a number per target, a logit per pixel of a mask or a reconstruction, or per next token; a logit per label, or logits for each token of an example. */
     public enum Kind {
@@ -45,26 +49,34 @@ public record OutputEncoding(Kind kind, int width, List<String> classes, Scaling
 
     /** A logit for each token of a language model. */
     public static OutputEncoding tokens(int vocabulary) {
-        return new OutputEncoding(Kind.TOKENS, vocabulary, List.of(), Scaling.NONE);
+        return new OutputEncoding(Kind.TOKENS, vocabulary, List.of(), Scaling.NONE, null);
     }
 
     static OutputEncoding of(Dataset data, boolean autoencoder) {
-        if (autoencoder) return new OutputEncoding(Kind.PIXELS, data.train().width(), List.of(), Scaling.NONE);
-        if (data.masked()) return new OutputEncoding(Kind.PIXELS, data.train().maskWidth(), List.of(), Scaling.NONE);
+        if (autoencoder) return new OutputEncoding(Kind.PIXELS, data.train().width(), List.of(), Scaling.NONE, null);
+        if (data.masked())
+            return new OutputEncoding(Kind.PIXELS, data.train().maskWidth(), List.of(), Scaling.NONE, null);
         LabelSpace space = data.metadata().labelSpace();
         if (space != null)
             return new OutputEncoding(
                     space.kind() == LabelSpace.Kind.PER_TOKEN ? Kind.SEQUENCE : Kind.LABELS,
                     data.train().targetWidth(),
                     space.names(),
-                    Scaling.NONE);
+                    Scaling.NONE,
+                    null);
         if (data.numeric())
             return new OutputEncoding(
                     Kind.TARGETS,
                     data.train().targetWidth(),
                     List.of(),
-                    data.metadata().targetScale());
-        return new OutputEncoding(Kind.CLASSES, data.classes().size(), data.classes(), Scaling.NONE);
+                    data.metadata().targetScale(),
+                    data.metadata().inputs().stream()
+                            .map(SourceInputs::label)
+                            .filter(label -> label != null && !label.unit().isEmpty())
+                            .map(ColumnEncoding::unit)
+                            .findFirst()
+                            .orElse(null));
+        return new OutputEncoding(Kind.CLASSES, data.classes().size(), data.classes(), Scaling.NONE, null);
     }
 
     /** One example's outputs as probabilities, or as targets in the unit of the data. */

@@ -61,6 +61,11 @@ public record Predictor(
                 Optional.of(ExampleTable.of(data, data.test(), ModelCard.EXAMPLES)));
     }
 
+    /** The same network for other data, with weights that are checked against it. */
+    Predictor with(ModelDescription other, Map<String, Tensor> rewritten) {
+        return checked(other, other.architecture() == null ? block : other::block, rewritten, engine);
+    }
+
     /**
      * The model in a file.
      *

@@ -70,32 +70,15 @@ public final class SortedCategories {
 
     /** The model of this description with sorted categories. */
     public Predictor apply(Predictor start, boolean trained) {
-        Map<String, Tensor> weights = sorts && trained ? moved(start.weights(), false) : start.weights();
+        Map<String, Tensor> weights = sorts && trained ? moved(start.weights()) : start.weights();
         return new Predictor(description(), start.block(), weights, start.engine());
     }
 
-    /** Whether a named architecture was saved with these features, but sorted, as at a site of a plan. */
-    boolean explains(ModelDescription saved) {
-        TableEncoding table = saved.input().table();
-        return sorts
-                && table != null
-                && saved.architecture() != null
-                && !table.featureNames().equals(model.input().table().featureNames())
-                && table.featureNames().equals(description().input().table().featureNames());
-    }
-
-    /** The weights of a sorted model for the original order. */
-    Map<String, Tensor> restored(Predictor sorted) {
-        return moved(sorted.weights(), true);
-    }
-
     /** A named architecture reads a table by its first, dense layer. */
-    private Map<String, Tensor> moved(Map<String, Tensor> weights, boolean back) {
+    private Map<String, Tensor> moved(Map<String, Tensor> weights) {
         Map.Entry<String, Tensor> first = weights.entrySet().iterator().next();
         float[] before = first.getValue().values(), after = new float[before.length];
-        for (int k = 0; k < after.length; k++)
-            if (back) after[origin(k)] = before[k];
-            else after[k] = before[origin(k)];
+        for (int k = 0; k < after.length; k++) after[k] = before[origin(k)];
         Map<String, Tensor> all = new LinkedHashMap<>(weights);
         all.put(first.getKey(), new Tensor(first.getValue().shape(), after));
         return all;

@@ -15,6 +15,7 @@ import grapevine.data.internal.tables.loading.ReaderRules;
 import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.sources.ImageSizes;
+import grapevine.internal.sources.LenientWords;
 import grapevine.internal.sources.NestedSources;
 import java.util.List;
 import java.util.function.Function;
@@ -173,7 +174,9 @@ public final class OldData {
         FromData read = Records.with(from, "data", ruled.apply(from.data()));
         if (from.partition() instanceof IndexPartition.Remainder rest) // it repeats the draw
         read = Records.with(read, "partition", Records.with(rest, "validation", ruled.apply(rest.validation())));
-        return setup.with("learning", from.validation() > 0 ? Records.with(read, "rules", holdOuts) : read);
+        boolean ownTexts =
+                from.encoder().isEmpty() && !LenientWords.within(from.data()).equals(from.data());
+        return setup.with("learning", from.validation() > 0 || ownTexts ? Records.with(read, "rules", holdOuts) : read);
     }
 
     private static Setup with(Setup setup, UnaryOperator<Source> change) {

@@ -35,6 +35,7 @@ import grapevine.inference.internal.Predictor;
 import grapevine.inference.internal.WarmStart;
 import grapevine.internal.code.Text;
 import grapevine.internal.report.ChanceLevel;
+import grapevine.internal.sources.LenientWords;
 import grapevine.simulation.Attackers;
 import grapevine.tasks.Architectures;
 import grapevine.tasks.Autoencoder;
@@ -62,7 +63,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -134,7 +134,9 @@ public record FromData(
 
     /** The data as the model reads them. */
     public Source source() {
-        return encoder().map(encoder -> encoder.encode(data)).orElse(data);
+        return encoder()
+                .map(encoder -> encoder.encode(data))
+                .orElseGet(() -> rules.lenient() ? LenientWords.within(data) : data);
     }
 
     /** Whether the model reads features that a pretrained one has computed, whose last digits differ by processor. */
@@ -196,18 +198,17 @@ public record FromData(
 
     /** The weights of {@code startFrom} as a row of X. */
     float[] initialModel(long seed, String engine) {
-        return WarmStart.row(saved(seed, engine, System.err::println));
+        return WarmStart.row(saved(seed, engine));
     }
 
-    private Predictor saved(long seed, String engine, Consumer<String> warn) {
+    private Predictor saved(long seed, String engine) {
         return WarmStart.read(
                 startFrom.file(),
                 startFrom.checksum(),
                 startFrom.adapterConfig(),
                 description(seed).get(),
                 this::block,
-                engine,
-                warn);
+                engine);
     }
 
     /** A new block for a run, whose frozen weights are those of {@code startFrom}. */
@@ -216,8 +217,7 @@ public record FromData(
         if (pyTorchInitialisation && block != null && !PyTorchInitializer.replaceDefaults(block))
             throw new IllegalArgumentException("pyTorchInitialisation() needs dense or convolutional layers without"
                     + " initial weights of their own, got none in " + modelCall() + "; leave it out");
-        if (startFrom != null && block != null)
-            WarmStart.setUntrained(block, () -> saved(seed, engine, told -> {})); // initialModel has warned
+        if (startFrom != null && block != null) WarmStart.setUntrained(block, () -> saved(seed, engine));
         return block;
     }
 

@@ -1,5 +1,7 @@
 package grapevine.internal.settings;
 
+import static grapevine.core.Records.require;
+
 import grapevine.base.internal.stored.Added;
 import grapevine.base.internal.stored.Persistent;
 import grapevine.inference.internal.AdapterFolder;
@@ -19,14 +21,17 @@ import java.nio.file.Path;
 public record StartingWeights(Path file, String checksum, String architecture, @Added("false") boolean adapterConfig) {
 
     public static StartingWeights of(Path file) {
-        return ModelFile.read(
-                "startFrom(weights) needs a safetensors file",
-                file,
-                saved -> new StartingWeights(
-                        file,
-                        saved.checksum(),
-                        saved.description() == null ? null : saved.description().architecture(),
-                        saved.description() == null && Files.exists(AdapterFolder.config(file))));
+        return ModelFile.read("startFrom(weights) needs a safetensors file", file, saved -> {
+            if (saved.description() != null)
+                return new StartingWeights(
+                        file, saved.checksum(), saved.description().architecture(), false);
+            boolean configured = Files.exists(AdapterFolder.config(file));
+            require(
+                    configured || saved.weights().keySet().stream().noneMatch(name -> name.endsWith(".lora_A.weight")),
+                    "its adapters do not tell their alpha; put PEFT's adapter_config.json beside it, or write one such as"
+                            + " {\"peft_type\": \"LORA\", \"r\": 8, \"lora_alpha\": 16}");
+            return new StartingWeights(file, saved.checksum(), null, configured);
+        });
     }
 
     /** The argument of {@code startFrom}. */

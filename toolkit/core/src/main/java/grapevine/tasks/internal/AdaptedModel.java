@@ -6,7 +6,6 @@ import grapevine.core.internal.networks.FrozenLayers;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /** A pretrained language model that is frozen, and whose parameters are adapters. */
 public interface AdaptedModel extends LanguageModel, FrozenLayers {
@@ -34,8 +33,7 @@ public interface AdaptedModel extends LanguageModel, FrozenLayers {
     /**
      * Checks that the adapters which such a file describes compute the same here.
      *
-     * @param warn gets what the user should know about them
      * @throws IllegalArgumentException if they do not
      */
-    void checkAdapterConfig(Path file, Consumer<String> warn);
+    void checkAdapterConfig(Path file);
 }

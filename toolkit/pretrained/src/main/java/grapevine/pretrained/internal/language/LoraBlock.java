@@ -29,7 +29,6 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -212,8 +211,8 @@ public final class LoraBlock extends AbstractBlock implements AdaptedModel, Orde
     }
 
     @Override
-    public void checkAdapterConfig(Path file, Consumer<String> warn) {
-        PeftConfig.check(file, adapters, warn);
+    public void checkAdapterConfig(Path file) {
+        PeftConfig.check(file, adapters);
     }
 
     @Override

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Writes and checks the adapter_config.json of the library PEFT. */
@@ -81,7 +80,7 @@ final class PeftConfig {
     }
 
     /** Refuses a file whose adapters would compute something else here. Settings that are unknown have to be off. */
-    static void check(Path file, Adapters adapters, Consumer<String> warn) {
+    static void check(Path file, Adapters adapters) {
         Json config = new ModelFolder("it", file.toAbsolutePath().getParent())
                 .json(file.getFileName().toString());
         if (!config.has("peft_type")) throw config.refused("LORA as peft_type", "none");
@@ -95,11 +94,18 @@ final class PeftConfig {
                 && !PLAIN_STARTS.contains(start.getAsString()))
             throw config.refused("an init_lora_weights that leaves the frozen model as it is", start.getAsString());
         requireScale(config, adapters);
-        double dropout = config.number("lora_dropout", 0);
-        if (dropout != 0) warn.accept("its lora_dropout is " + dropout + ", and training goes on without dropout");
         String base = config.text("base_model_name_or_path", "");
-        if (adapters.model() != null && !base.isEmpty() && !base.equalsIgnoreCase(adapters.model()))
-            warn.accept("it was trained over " + Quoted.of(base) + ", and is now used over " + adapters.model());
+        if (adapters.model() != null
+                && !base.isEmpty()
+                && !shortName(base).equalsIgnoreCase(shortName(adapters.model())))
+            throw new IllegalArgumentException(
+                    "it was trained over " + Quoted.of(base) + ", and the model is " + adapters.model()
+                            + "; give Lora that model, or remove base_model_name_or_path from adapter_config.json if they are the same");
+    }
+
+    /** Without the owner on the hub, or the folders above a copy. */
+    private static String shortName(String model) {
+        return model.replaceFirst("^.*[/\\\\](?=.)", "").replaceFirst("[/\\\\]$", "");
     }
 
     private static void requireScale(Json config, Adapters adapters) {
