@@ -1,11 +1,13 @@
 package grapevine.pretrained;
 
-import grapevine.data.Partition;
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.stored.Added;
+import grapevine.base.internal.stored.Transient;
 import grapevine.core.Records;
 import grapevine.data.Dataset;
 import grapevine.data.Derived;
+import grapevine.data.Partition;
 import grapevine.data.Samples;
 import grapevine.data.Source;
 import grapevine.data.Standardised;
@@ -17,6 +19,7 @@ import grapevine.data.internal.formats.ImageFolderReader;
 import grapevine.data.internal.images.ImageEncoding;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.tables.Metadata;
+import grapevine.data.internal.tables.loading.ReaderRules;
 import grapevine.inference.internal.InputEncoding;
 import grapevine.internal.sources.ImageSizes;
 import grapevine.pretrained.internal.encoders.FeatureCache;
@@ -48,19 +51,29 @@ import java.util.function.Function;
  *
  * <p>Images are resized bilinearly to a square, without a crop, and their features are the means of the last stage's
  * channels. Photos that are smaller than the model's size are read at their own, which is the longest side among up to
- * 256 of them. A smaller size that you chose for the folder stays, with a warning. The photos of a folder without a
+ * 256 of them. A smaller size that you chose for the folder stays. The photos of a folder without a
  * size are decoded 32 at a time. Otherwise all pixels must fit into half of Java's heap, at 0.6 MB for a photo of 224
  * pixels. A data set that you have loaded yourself keeps its pixels.
  *
- * <p>Texts are truncated, pooled and normalised as the model's files for sentence-transformers say. Without these
- * files, the features are the mean over the tokens. While the features are on disk, the model is not needed.
+ * <p>Texts are pooled and normalised as the model's files for sentence-transformers say. Without these files, the
+ * features are the mean over the tokens. A text with more tokens than the model reads is divided into windows of equal
+ * length, whose features are averaged. While the features are on disk, the model is not needed.
  *
  * @param source images with 1 or 3 channels in [0, 1], or a {@link TextSource}
  * @param model a ResNet for images, a BERT or DistilBERT for texts
  * @param imageSize the height and width at which the model sees images; 0: their longer side, but from 96 to 224
  * @param standardised whether each feature gets mean 0 and variance 1 over the training examples of all clients
+ * @param truncated whether a long text is cut after the tokens that the model reads at once
+ * @param rules set by Grapevine when it opens a stored run whose data it would now read otherwise
  */
-public record Features(Source source, PretrainedModel model, int imageSize, boolean standardised) implements Derived {
+public record Features(
+        Source source,
+        PretrainedModel model,
+        int imageSize,
+        boolean standardised,
+        @Added("false") boolean truncated,
+        @Transient ReaderRules rules)
+        implements Derived {
     private static final int MIN_SIZE = 16, SMALL_IMAGES = 96, LARGE_IMAGES = 224, MAX_SIZE = 512;
 
     /**
@@ -69,17 +82,19 @@ public record Features(Source source, PretrainedModel model, int imageSize, bool
      * @throws IllegalArgumentException without a source or model, or with an image size outside 16 to 512 or for texts
      */
     public Features {
+        rules = ReaderRules.orUsual(rules);
         checked(source);
         require(model != null, "Features(source, model) needs a model, got null");
         require(
                 imageSize == 0 || (imageSize >= MIN_SIZE && imageSize <= MAX_SIZE),
                 "imageSize(pixels) needs " + MIN_SIZE + " <= pixels <= " + MAX_SIZE + ", got " + imageSize);
         require(imageSize == 0 || !(source instanceof TextSource), "imageSize(pixels) needs images, got texts");
+        require(!truncated || source instanceof TextSource, "truncated(true) needs texts, got images");
     }
 
     /** Standardised features, with the image size that suits the images. */
     public Features(Source source, PretrainedModel model) {
-        this(source, model, 0, true);
+        this(source, model, 0, true, false, null);
     }
 
     /** The same for a model on the Hugging Face Hub, which {@link PretrainedModel#of(String)} downloads now. */
@@ -95,12 +110,17 @@ public record Features(Source source, PretrainedModel model, int imageSize, bool
 
     /** Resizes images to a square of this side. The time grows with its area. */
     public Features imageSize(int pixels) {
-        return new Features(source, model, pixels, standardised);
+        return new Features(source, model, pixels, standardised, truncated, rules);
     }
 
     /** With false, the features are exactly the model's, as differential privacy needs them. */
     public Features standardised(boolean standardised) {
-        return new Features(source, model, imageSize, standardised);
+        return new Features(source, model, imageSize, standardised, truncated, rules);
+    }
+
+    /** With true, a long text is cut as sentence-transformers cuts it, which saves time and ignores the rest of it. */
+    public Features truncated(boolean truncated) {
+        return new Features(source, model, imageSize, standardised, truncated, rules);
     }
 
     /** Computes the features, or returns them from memory or from the disk. */
@@ -116,13 +136,24 @@ public record Features(Source source, PretrainedModel model, int imageSize, bool
         return source instanceof TextSource written ? ofTexts(written.texts()) : ofImages(all);
     }
 
-@Override
-public Partition partition() { return source.partition(); }
+    @Override
+    public Partition partition() {
+        return source.partition();
+    }
 
     private Dataset ofTexts(Texts texts) {
-        FeatureCache train = cache(texts.name() + " (training)", Inputs.texts(texts.trainTexts()));
-        FeatureCache test = cache(texts.name() + " (test)", Inputs.texts(texts.testTexts()));
+        FeatureCache train = cache(texts.name() + " (training)", inputs(texts.trainTexts()));
+        FeatureCache test = cache(texts.name() + " (test)", inputs(texts.testTexts()));
         return finished(texts.dataset(train.load(), test.load()), train, test);
+    }
+
+    /** Texts that all fit have the same features either way, and so the same key on disk and in a checksum. */
+    private Inputs inputs(List<String> texts) {
+        return Inputs.texts(
+                texts,
+                truncated
+                        || rules.lenient()
+                        || cache("the lengths of texts", Inputs.anyLong(texts)).load()[0] == 0);
     }
 
     /** The source, with image files read at the model's size. */
@@ -207,7 +238,7 @@ public Partition partition() { return source.partition(); }
         require(
                 texts != null && texts.length > 0 && Arrays.stream(texts).allMatch(Objects::nonNull),
                 "encode(texts) needs at least 1 text, got none or null");
-        return rows(Inputs.texts(List.of(texts)));
+        return rows(Inputs.texts(List.of(texts), truncated || rules.lenient()));
     }
 
     /**
@@ -221,8 +252,7 @@ public Partition partition() { return source.partition(); }
                 !(source instanceof TextSource),
                 "encode(images) needs features of images, got those of texts; call encode(\"a text\")");
         require(images != null && Files.exists(images), "encode(images) needs a file or folder, got none at " + images);
-        List<Path> files = Files.isDirectory(images) ? ImageFolderReader.images(images) : List.of(images);
-        require(!files.isEmpty(), "encode(images) needs a folder with images, got none in " + images);
+        List<Path> files = ImageFolderReader.toPredict("encode(images)", images);
         Source sized = sized();
         ImageEncoding encoding = photos(sized).map(PhotoFiles::encoding).orElseGet(() -> encoding(sized));
         return rows(Inputs.files(files, List.of(), encoding, size(encoding.shape()))); // not stored, so no checksums

@@ -17,7 +17,7 @@ import java.util.function.Function;
  *   new TextEmbedding("sentence-transformers/all-MiniLM-L6-v2").apply("Where is my card?")
  * }</pre>
  *
- * <p>Texts are cut, pooled and normalised as for {@link Features}, and their vectors are kept on disk in the same way.
+ * <p>Texts are read whole, pooled and normalised as for {@link Features}, and their vectors are kept on disk too.
  */
 public final class TextEmbedding implements Function<String, double[]> {
     private final PretrainedModel model;
@@ -36,11 +36,10 @@ public final class TextEmbedding implements Function<String, double[]> {
                     "TextEmbedding(model) needs a BERT or DistilBERT, got " + files.name());
         }
         this.model = model;
-        vectors = new CachedModel(
-                "embeddings",
-                model.sha256(),
-                model::open,
-                (files, manager) -> new SentenceEncoder(files, manager)::encode);
+        vectors = new CachedModel("text embeddings", model.sha256(), model::open, (files, manager) -> {
+            SentenceEncoder encoder = new SentenceEncoder(files, manager);
+            return texts -> encoder.encode(texts, false);
+        });
     }
 
     /** The same for a model on the Hugging Face Hub, which {@link PretrainedModel#of(String)} downloads now. */

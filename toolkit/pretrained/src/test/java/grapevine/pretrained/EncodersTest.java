@@ -60,7 +60,7 @@ class EncodersTest {
     @ValueSource(strings = {"bert", "bert-cls", "distilbert"})
     void aTinyBertGivesPythonsFeatures(String name) {
         double[][] python = expected("features.json", name, "texts");
-        Features features = new Features(new Sentences(TEXTS), TinyModels.model(name));
+        Features features = new Features(new Sentences(TEXTS), TinyModels.model(name)).truncated(true);
         assertFeatures(python, python[0].length, features);
         assertArrayEquals(python[2], features.encode(TEXTS.get(2))[0], TOLERANCE); // without padding
     }
@@ -91,7 +91,7 @@ class EncodersTest {
         assertFeatures(
                 expected("hub-features.json", name, "texts"),
                 width,
-                new Features(new Sentences(TEXTS), downloaded(name)));
+                new Features(new Sentences(TEXTS), downloaded(name)).truncated(true));
     }
 
     static PretrainedModel downloaded(String name) {

@@ -111,7 +111,7 @@ class FeatureCacheTest {
     void keysStayTheSame() {
         assertEquals(
                 "ada1445b8d11c6dbf38d046f093b9a854ce08221381e3d92b70707a07686b6b3",
-                key(Inputs.texts(List.of("a", "bc"))));
+                key(Inputs.texts(List.of("a", "bc"), true)));
         assertEquals(
                 "bc62d4583470c2e8a647e9c8df54919c68a22992dbbf632d2d3f84a890ea181c",
                 key(Inputs.images(new float[] {0, 0.5f}, List.of(1, 1, 2), 96)));

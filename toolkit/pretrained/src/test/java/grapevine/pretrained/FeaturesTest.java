@@ -5,17 +5,19 @@ import static grapevine.pretrained.TinyModels.refusal;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Experiment;
 import grapevine.Run;
+import grapevine.core.Records;
 import grapevine.data.Csv;
 import grapevine.data.Few;
 import grapevine.data.ImageFolder;
+import grapevine.data.Samples;
 import grapevine.data.Sine;
 import grapevine.data.Source;
 import grapevine.data.Standardised;
 import grapevine.data.TextSource;
+import grapevine.data.internal.tables.loading.ReaderRules;
 import grapevine.inference.TrainedModel;
 import grapevine.pretrained.TinyModels.Images;
 import grapevine.pretrained.TinyModels.Sentences;
@@ -69,23 +71,35 @@ class FeaturesTest {
     }
 
     @Test
-    void anEmbeddingSaysThatItsTextWasCut() {
-        TextEmbedding embedding = new TextEmbedding(TinyModels.model("bert"));
-        assertTrue(
-                TinyModels.printed(() -> embedding.apply("rate ".repeat(1000))).contains("were cut"));
+    void aLongTextIsTheMeanOfItsWindows() {
+        // The model reads 22 tokens between its marks, so 40 words are two windows of 20.
+        String cards = "card ".repeat(20), money = "money ".repeat(20);
+        Features features = new Features(new Sentences(List.of("card")), TinyModels.model("distilbert"));
+        double[][] rows = features.encode(cards, money, cards + money);
+        double[] embedding = new TextEmbedding(features.model()).apply(cards + money);
+        for (int k = 0; k < embedding.length; k++) {
+            assertEquals((rows[0][k] + rows[1][k]) / 2, rows[2][k], 1e-5);
+            assertEquals(rows[2][k], embedding[k], 1e-5);
+        }
     }
 
     @Test
-    void aNoteSaysOnceThatTextsWereCut() {
-        for (int words : new int[] {2, 1000}) {
-            Features features = new Features(
-                    new Sentences(List.of("card ".repeat(words), "money ".repeat(words))), TinyModels.model("bert"));
-            String said = TinyModels.printed(features::load);
+    void textsThatDifferOnlyAtTheirEndAreEqualOnlyOnRequestOrInAStoredRun() {
+        String start = "card ".repeat(100);
+        Features
+                whole =
+                        new Features(new Sentences(List.of(start + "lost", start + "money")), TinyModels.model("bert"))
+                                .standardised(false),
+                stored = Records.with(whole, "rules", Records.with(ReaderRules.USUAL, "lenient", true));
+        for (Features features : List.of(whole.truncated(true), stored, whole)) {
+            Samples rows = features.load().train();
             assertEquals(
-                    words == 2 ? 0 : 1,
-                    said.lines().filter(line -> line.contains("were cut")).count(),
-                    said);
+                    !features.equals(whole),
+                    Arrays.equals(rows.at(0).features(), rows.at(1).features()));
         }
+        assertNotEquals(stored.load().checksum(), whole.load().checksum());
+        Features fitting = new Features(new Sentences(List.of("card", "money")), whole.model());
+        assertEquals(fitting.truncated(true).load().checksum(), fitting.load().checksum());
     }
 
     @Test

@@ -130,13 +130,13 @@ class HubTest {
     }
 
     @Test
-    void theFewerFilesThatPythonCachedAreUsedWithAWarningOrCompleted() throws IOException {
+    void theFewerFilesThatPythonCachedAreRefusedOrCompleted() throws IOException {
         PretrainedModel whole = PretrainedModel.of(NAME);
         Files.delete(snapshot("modules.json"));
         PathUtils.deleteDirectory(cached.resolve(".no_exist"));
         asInANewProcess();
         hub.unreachable = true;
-        assertContains("warning: the cache has only some files", printed(() -> PretrainedModel.of(NAME, FIRST)));
+        assertContains("or call PretrainedModel.of(Path.of(", refusal(() -> PretrainedModel.of(NAME, FIRST)));
         hub.unreachable = false;
         asInANewProcess();
         assertEquals(whole, PretrainedModel.of(NAME, FIRST));
@@ -176,23 +176,21 @@ class HubTest {
                 assertThrows(UncheckedIOException.class, () -> PretrainedModel.of(NAME))
                         .getMessage());
         hub.lists = false;
-        assertContains("warning: owner/model is used without modules.json", printed(() -> PretrainedModel.of(NAME)));
+        assertContains("modules.json, or the hub's word that it has none", refusal(() -> PretrainedModel.of(NAME)));
         assertFalse(Files.exists(mark("modules.json")));
     }
 
     @Test
-    void aWrongMarkOfAnEarlierReleaseIsPointedOutOfflineAndRemovedOnline() throws IOException {
+    void aWrongMarkOfAnEarlierReleaseIsRefusedOfflineAndRemovedOnline() throws IOException {
         PretrainedModel whole = PretrainedModel.of(NAME);
         Files.delete(snapshot("modules.json"));
         Files.createFile(mark("modules.json"));
         asInANewProcess();
         caches.set("HF_HUB_OFFLINE", "1");
-        assertContains("it is used without modules.json", printed(() -> PretrainedModel.of(NAME, FIRST)));
+        assertContains("modules.json, or the hub's word", refusal(() -> PretrainedModel.of(NAME, FIRST)));
         asInANewProcess();
         caches.set("HF_HUB_OFFLINE", "0");
-        assertContains(
-                "said wrongly that owner/model has no modules.json",
-                printed(() -> assertEquals(whole, PretrainedModel.of(NAME, FIRST))));
+        assertEquals(whole, PretrainedModel.of(NAME, FIRST));
         assertFalse(Files.exists(mark("modules.json")));
     }
 

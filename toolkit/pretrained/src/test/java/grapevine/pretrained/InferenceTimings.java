@@ -68,7 +68,7 @@ final class InferenceTimings {
 
     private void texts(String model, ModelFiles files, NDManager manager) {
         SentenceEncoder encoder = new SentenceEncoder(files, manager);
-        for (int k = 0; k < 10; k++) encoder.encode(List.of("warm up"));
+        for (int k = 0; k < 10; k++) encoder.encode(List.of("warm up"), true);
         Map<String, IntUnaryOperator> lengths = new LinkedHashMap<>();
         for (int words : new int[] {3, 10, 24}) lengths.put("of equal length, up to " + words + " words", k -> words);
         for (int words : new int[] {12, 30})
@@ -94,7 +94,7 @@ final class InferenceTimings {
     /** No batch has more than the 512 tokens at which the encoder would split it. */
     private static void inBatches(SentenceEncoder encoder, List<String> texts, int size) {
         for (int from = 0; from < texts.size(); from += size)
-            encoder.encode(texts.subList(from, Math.min(texts.size(), from + size)));
+            encoder.encode(texts.subList(from, Math.min(texts.size(), from + size)), true);
     }
 
     private void images(String model, ModelFiles files, NDManager manager) {

@@ -70,7 +70,9 @@ class PretrainedSegmenterTest {
     void theLastMapHasItsChannelsLastAndTheirMeansAreTheFeaturesButForScaling() {
         float[] maps = maps(POLYPS.load().test())[0];
         assertEquals(5 * 5 * 3 + 3 * 3 * 3 + 2 * 2 * 4, maps.length);
-        float[] pooled = new Features(new Unmasked(), TinyModels.model("timm-basic"), 40, false)
+        float[] pooled = new Features(new Unmasked(), TinyModels.model("timm-basic"))
+                .imageSize(40)
+                .standardised(false)
                 .load()
                 .test()
                 .features();
@@ -183,9 +185,9 @@ class PretrainedSegmenterTest {
         }
         assertContains("new PretrainedSegmenter(name).size(40)", refusal(() -> TrainedModel.load(weights)));
         assertContains("add size(40)", refusal(() -> TrainedModel.load(weights, tiny().size(64))));
-        assertContains(
-                "it was trained with size(40)",
-                TinyModels.printed(() -> trained(lab().model(tiny().size(64)).startFrom(weights))));
+        assertArrayEquals(
+                lab().startFrom(weights).run(0).models(),
+                lab().model(tiny().size(64)).startFrom(weights).run(0).models());
 
         Path other = TinyModels.copy("timm-basic", caches.folder().resolve("other"));
         TinyModels.edit(other.resolve("config.json"), config -> config.getAsJsonObject("pretrained_cfg")

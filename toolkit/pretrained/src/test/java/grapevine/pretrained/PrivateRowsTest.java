@@ -47,7 +47,8 @@ class PrivateRowsTest {
     void photosAreCoveredIfTheirSizeIsChosen() throws IOException {
         List<ImageFolder> both = List.of(photos(1), photos(0));
         PretrainedModel resNet = TinyModels.model("resnet-basic");
-        Function<ImageFolder, Experiment> raw = photos -> on(new Features(photos, resNet, 48, false));
+        Function<ImageFolder, Experiment> raw =
+                photos -> on(new Features(photos, resNet).imageSize(48).standardised(false));
         assertNamed("call size(pixels)", both, raw);
         assertCovered(both, photos -> raw.apply(photos.size(48)));
         assertContains(

@@ -72,7 +72,7 @@ class QuestionAnsweringTest {
         TextEmbedding embedding = new TextEmbedding(TinyModels.model("bert"));
         double[] python = TinyModels.expected("features.json", "bert", "texts")[2];
         assertContains(
-                "The embeddings are not kept on disk",
+                "The text embeddings are not kept on disk",
                 TinyModels.printed(() -> assertArrayEquals(python, embedding.apply(TinyModels.TEXTS.get(2)), 1e-4)));
     }
 

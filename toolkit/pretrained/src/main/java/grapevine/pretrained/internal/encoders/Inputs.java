@@ -100,13 +100,24 @@ public record Inputs(
         return new ResNetEncoder(new ResNetTensors(files), manager, shape, size, TorchScript.oneDnn(manager), spatial);
     }
 
-    /** Texts. */
-    public static Inputs texts(List<String> texts) {
-        return new Inputs(
-                "texts", texts.size(), 256, digest -> texts.forEach(text -> add(digest, text)), (files, manager) -> {
-                    SentenceEncoder network = new SentenceEncoder(files, manager);
-                    return (from, to) -> network.encode(texts.subList(from, to));
-                });
+    /** Texts; if {@code truncated}, only the tokens that the model reads at once. */
+    public static Inputs texts(List<String> texts, boolean truncated) {
+        return new Inputs(truncated ? "texts" : "whole texts", texts.size(), 256, contents(texts), (files, manager) -> {
+            SentenceEncoder network = new SentenceEncoder(files, manager);
+            return (from, to) -> network.encode(texts.subList(from, to), truncated);
+        });
+    }
+
+    /** One input, whose feature is 1 if one of these texts has more tokens than the model reads at once, and else 0. */
+    public static Inputs anyLong(List<String> texts) {
+        return new Inputs("lists of texts", 1, 1, contents(texts), (files, manager) -> {
+            SentenceEncoder network = new SentenceEncoder(files, manager);
+            return (from, to) -> new float[] {texts.stream().anyMatch(network::isLong) ? 1 : 0};
+        });
+    }
+
+    private static Consumer<MessageDigest> contents(List<String> texts) {
+        return digest -> texts.forEach(text -> add(digest, text));
     }
 
     static void add(MessageDigest digest, String text) {

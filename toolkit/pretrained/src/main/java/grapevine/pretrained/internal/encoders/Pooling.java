@@ -6,6 +6,7 @@ import ai.djl.ndarray.NDList;
 import grapevine.pretrained.internal.files.Json;
 import grapevine.pretrained.internal.files.ModelFiles;
 import grapevine.pretrained.internal.files.ModelFolder;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -78,5 +79,17 @@ record Pooling(List<Mode> modes, boolean normalised) {
                     });
         NDArray pooled = NDArrays.concat(parts, 1);
         return normalised ? pooled.normalize(2, 1) : pooled;
+    }
+
+    /** The vector of a text from those of its windows, one after the other. */
+    float[] mean(float[] windows, int width) {
+        if (windows.length == width) return windows;
+        double[] sum = new double[width];
+        for (int k = 0; k < windows.length; k++) sum[k % width] += windows[k];
+        double length = Math.sqrt(Arrays.stream(sum).map(value -> value * value).sum());
+        double divisor = normalised && length > 0 ? length : (double) windows.length / width;
+        float[] mean = new float[width];
+        for (int k = 0; k < width; k++) mean[k] = (float) (sum[k] / divisor);
+        return mean;
     }
 }

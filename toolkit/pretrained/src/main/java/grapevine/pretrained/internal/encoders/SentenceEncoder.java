@@ -2,22 +2,21 @@ package grapevine.pretrained.internal.encoders;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
-import grapevine.base.internal.UserNotes;
 import grapevine.core.Quoted;
 import grapevine.pretrained.internal.files.Json;
 import grapevine.pretrained.internal.files.ModelFiles;
 import grapevine.pretrained.internal.files.Tokenizer;
+import java.nio.FloatBuffer;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
 /**
- * Turns each text into one vector, as sentence-transformers does: tokenizer, BERT, pooling. A text is cut after the
- * number of tokens that the model states. Several threads may encode at the same time.
+ * Turns each text into one vector, as sentence-transformers does: tokenizer, BERT, pooling. A text with more tokens
+ * than the model states is read in windows, whose vectors are averaged, or else it is cut. Several threads may encode at the same time.
  */
 public final class SentenceEncoder {
     private static final int BATCH_TOKENS = 512;
@@ -29,7 +28,6 @@ public final class SentenceEncoder {
     private final Pooling pooling;
     private final Tokenizer tokenizer;
     private final boolean lowerCase;
-    private final AtomicBoolean noted = new AtomicBoolean();
 
     /** Reads the model into a manager of PyTorch, with which its tokenizer is closed too. */
     public SentenceEncoder(ModelFiles files, NDManager manager) {
@@ -50,15 +48,34 @@ public final class SentenceEncoder {
         manager.attachInternal(UUID.randomUUID().toString(), tokenizer);
     }
 
-    /** The vectors of all texts, one after the other. Texts of similar length share a batch, which saves padding. */
-    public float[] encode(List<String> texts) {
-        List<long[]> tokens = texts.stream().map(this::tokens).toList();
-        List<Integer> order = IntStream.range(0, texts.size())
+    /** Whether a text has more tokens than the model reads at once. */
+    boolean isLong(String text) {
+        return windows(text, false).size() > 1;
+    }
+
+    /** The vectors of all texts, one after the other; if {@code truncated}, those of their first tokens. */
+    public float[] encode(List<String> texts, boolean truncated) {
+        List<List<long[]>> windows =
+                texts.stream().map(text -> windows(text, truncated)).toList();
+        float[] all = vectors(windows.stream().flatMap(List::stream).toList());
+        int width = bert.width() * pooling.modes().size(), from = 0;
+        FloatBuffer features = FloatBuffer.allocate(Math.multiplyExact(texts.size(), width));
+        for (List<long[]> own : windows) {
+            int to = from + own.size() * width;
+            features.put(pooling.mean(Arrays.copyOfRange(all, from, to), width));
+            from = to;
+        }
+        return features.array();
+    }
+
+    /** Windows of similar length share a batch, which saves padding. */
+    private float[] vectors(List<long[]> tokens) {
+        List<Integer> order = IntStream.range(0, tokens.size())
                 .boxed()
                 .sorted(Comparator.comparingInt(k -> -tokens.get(k).length))
                 .toList();
         int width = bert.width() * pooling.modes().size();
-        float[] features = new float[Math.multiplyExact(texts.size(), width)];
+        float[] features = new float[Math.multiplyExact(tokens.size(), width)];
         for (int from = 0; from < order.size(); ) {
             int length = tokens.get(order.get(from)).length;
             int to = Math.min(order.size(), from + Math.max(1, BATCH_TOKENS / length));
@@ -68,20 +85,20 @@ public final class SentenceEncoder {
                 System.arraycopy(batch, (k - from) * width, features, order.get(k) * width, width);
             from = to;
         }
-        if (tokenizer.cutTo() > 0 && !noted.getAndSet(true))
-            UserNotes.print(name + " reads at most " + tokenizer.cutTo()
-                    + " tokens of a text, and longer ones were cut; split them if the rest matters");
+
         return features;
     }
 
-    private long[] tokens(String text) {
-        long[] ids = tokenizer.encode(lowerCase ? text.strip().toLowerCase(Locale.ROOT) : text.strip(), true);
-        if (ids.length == 0
-                || ids.length > bert.maxTokens()
-                || Arrays.stream(ids).anyMatch(id -> id >= bert.vocabulary()))
-            throw new IllegalArgumentException(name + " needs a tokenizer that gives 1 to " + bert.maxTokens()
-                    + " tokens below " + bert.vocabulary() + ", got " + Quoted.of(Arrays.toString(ids)));
-        return ids;
+    private List<long[]> windows(String text, boolean truncated) {
+        String plain = lowerCase ? text.strip().toLowerCase(Locale.ROOT) : text.strip();
+        List<long[]> windows = truncated ? List.of(tokenizer.encode(plain, true)) : tokenizer.windows(plain);
+        for (long[] ids : windows)
+            if (ids.length == 0
+                    || ids.length > bert.maxTokens()
+                    || Arrays.stream(ids).anyMatch(id -> id >= bert.vocabulary()))
+                throw new IllegalArgumentException(name + " needs a tokenizer that gives 1 to " + bert.maxTokens()
+                        + " tokens below " + bert.vocabulary() + ", got " + Quoted.of(Arrays.toString(ids)));
+        return windows;
     }
 
     private float[] batch(List<long[]> texts, int length) {

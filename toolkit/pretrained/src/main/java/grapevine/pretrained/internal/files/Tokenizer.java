@@ -26,7 +26,6 @@ public final class Tokenizer implements AutoCloseable {
     private final int maxTokens;
     private final boolean cutsLeft;
     private final HuggingFaceTokenizer tokenizer;
-    private volatile boolean hasCut;
 
     /**
      * Keeps {@code maxTokens} of a text, or all if that is 0.
@@ -79,11 +78,7 @@ public final class Tokenizer implements AutoCloseable {
      * @param special whether the model's marks, such as [CLS] and [SEP], are added
      */
     public long[] encode(String text, boolean special) {
-        try {
-            return cut(tokenizer.encode(wellFormed(text), special, false));
-        } catch (RuntimeException e) {
-            throw damaged(e);
-        }
+        return cut(encoding(text, special));
     }
 
     /** The tokens of a text, all of which a model with a vocabulary of this size knows. */
@@ -106,12 +101,7 @@ public final class Tokenizer implements AutoCloseable {
 
     /** All tokens of a text with their places, without the model's marks. */
     public List<Token> tokens(String text) {
-        Encoding encoding;
-        try {
-            encoding = tokenizer.encode(wellFormed(text), false, false);
-        } catch (RuntimeException e) {
-            throw damaged(e);
-        }
+        Encoding encoding = encoding(text, false);
         long[] ids = encoding.getIds(), words = encoding.getWordIds();
         CharSpan[] spans = encoding.getCharTokenSpans(); // they count code points
         int[] places = IntStream.rangeClosed(0, text.length())
@@ -128,25 +118,43 @@ public final class Tokenizer implements AutoCloseable {
     }
 
     /** The library would take a text with half a surrogate pair for damaged as a whole. */
-    private static String wellFormed(String text) {
-        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
+    private Encoding encoding(String text, boolean special) {
+        try {
+            return tokenizer.encode(
+                    new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8), special, false);
+        } catch (RuntimeException e) {
+            throw damaged(e);
+        }
     }
 
     /** Drops the end or the beginning of a long text, but not the marks around it. */
     private long[] cut(Encoding encoding) {
-        long[] ids = encoding.getIds(), marks = encoding.getSpecialTokenMask();
+        long[] ids = encoding.getIds();
         if (maxTokens == 0 || ids.length <= maxTokens) return ids;
-        hasCut = true;
-        long room = maxTokens - LongStream.of(marks).sum();
-        LongStream.Builder kept = LongStream.builder();
-        long skipped = cutsLeft ? ids.length - maxTokens : 0;
-        for (int k = 0; k < ids.length; k++) if (marks[k] == 1 || (skipped-- <= 0 && room-- > 0)) kept.add(ids[k]);
-        return kept.build().toArray();
+        long marks = LongStream.of(encoding.getSpecialTokenMask()).sum(), first = cutsLeft ? ids.length - maxTokens : 0;
+        return window(encoding, first, first + maxTokens - marks);
     }
 
-    /** The number of tokens to which texts were cut; 0 if all have fitted so far. */
-    public int cutTo() {
-        return hasCut ? maxTokens : 0;
+    /** All tokens of a text, in the fewest windows of equal length that fit. Each has the model's marks around it. */
+    public List<long[]> windows(String text) {
+        Encoding encoding = encoding(text, true);
+        if (encoding.getIds().length <= maxTokens) return List.of(encoding.getIds());
+        long marks = LongStream.of(encoding.getSpecialTokenMask()).sum(), words = encoding.getIds().length - marks;
+        long room = Math.max(1, maxTokens - marks), count = Math.max(1, (words + room - 1) / room);
+        return LongStream.range(0, count)
+                .mapToObj(k -> window(encoding, k * words / count, (k + 1) * words / count))
+                .toList();
+    }
+
+    /** The marks, and the other tokens from one position among themselves up to another. */
+    private static long[] window(Encoding encoding, long from, long to) {
+        long[] ids = encoding.getIds(), marks = encoding.getSpecialTokenMask();
+        LongStream.Builder kept = LongStream.builder();
+        for (int k = 0, word = 0; k < ids.length; k++) {
+            if (marks[k] == 1 || (word >= from && word < to)) kept.add(ids[k]);
+            if (marks[k] != 1) word++;
+        }
+        return kept.build().toArray();
     }
 
     /** The text of some tokens, without the special ones. */

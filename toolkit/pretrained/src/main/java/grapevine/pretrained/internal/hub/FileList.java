@@ -36,7 +36,7 @@ record FileList(Set<String> files) {
             return new FileList(whole ? files : Set.of());
         } catch (IOException | IllegalArgumentException noList) {
             if (Thread.currentThread().isInterrupted()) throw noList;
-            return new FileList(Set.of()); // the caller warns of each file that stays in doubt
+            return new FileList(Set.of()); // the caller refuses a model whose files stay in doubt
         } finally {
             PathUtils.deleteDirectory(scratch);
         }

@@ -1,5 +1,7 @@
 package grapevine.pretrained.internal.hub;
 
+import static grapevine.core.Records.require;
+
 import grapevine.base.internal.UserNotes;
 import grapevine.base.internal.files.HeldFiles;
 import grapevine.core.Quoted;
@@ -11,6 +13,7 @@ import grapevine.data.internal.io.MissingDownload;
 import grapevine.data.internal.io.Reading;
 import grapevine.data.internal.io.Remote;
 import grapevine.data.internal.io.Retries;
+import grapevine.internal.code.Text;
 import grapevine.pretrained.internal.files.ModelFolder;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -29,9 +32,9 @@ import java.util.concurrent.CancellationException;
  *
  * <p>A model need not have every optional file, so the status 404 can be normal. If the hub's headers or its list of
  * files confirm that there is no such file, the cache remembers that. What another program has remembered in this way
- * is checked once, and corrected with a warning. After any other 404, the request is repeated. If the answer stays and
- * the file is in the hub's list, the download fails. If the server has no list, the model is used without the file,
- * with a warning each time.
+ * is checked once, and corrected. After any other 404, the request is repeated. If the answer stays and
+ * the file is in the hub's list, the download fails. A model is refused as long as nobody has confirmed that it lacks a
+ * file of settings.
  */
 public final class Hub {
     private static final int MEGABYTE = 1_000_000, UNKNOWN_MEGABYTES = 100_000;
@@ -57,7 +60,7 @@ public final class Hub {
         try {
             Optional<String> offline = settings.offline();
             if (offline.isEmpty()) return download();
-            return unconfirmed(cached().orElseThrow(() -> new MissingDownload(
+            return confirmed(cached().orElseThrow(() -> new MissingDownload(
                     missing("no files in " + cache.root() + ", and " + offline.get() + " is set"))));
         } catch (IOException e) {
             if (Thread.currentThread().isInterrupted())
@@ -77,17 +80,17 @@ public final class Hub {
     }
 
     /** Python downloads only the files that it uses, and a model gives other results without its settings. */
-    private String unconfirmed(String commit) {
-        List<String> unknown = cache.snapshot(commit).settings().stream()
+    private String confirmed(String commit) {
+        ModelFolder snapshot = cache.snapshot(commit);
+        List<String> unknown = snapshot.settings().stream()
                 .filter(file -> !cache.knows(commit, file))
                 .toList();
-        if (!unknown.isEmpty())
-            System.err.println("warning: the cache has only some files of " + name + ", so it is used without "
-                    + String.join(", ", unknown)
-                    + (unknown.contains(ModelFolder.MODULES)
-                            ? ", and a text becomes the mean of its tokens, whatever the model's own pooling is"
-                            : "")
-                    + "; load it once with a network");
+        require(
+                unknown.isEmpty(),
+                name + " needs " + String.join(", ", unknown)
+                        + ", or the hub's word that it has none, got neither; load it once"
+                        + " from the hub itself, or call PretrainedModel.of(" + Text.of(snapshot.path())
+                        + ") to do without");
         return commit;
     }
 
@@ -100,7 +103,7 @@ public final class Hub {
             if (Thread.currentThread().isInterrupted()) throw unreachable;
             commit = cached().orElseThrow(() -> unreachable);
             UserNotes.print(name + " is taken from the cache; the hub was asked, with " + unreachable.getMessage());
-            return unconfirmed(commit);
+            return confirmed(commit);
         }
         ModelFolder snapshot = cache.snapshot(commit);
         fetch(commit, ModelFolder.CONFIG);
@@ -110,7 +113,7 @@ public final class Hub {
         if (!snapshot.has(ModelFolder.TENSORS)) fetch(commit, ModelFolder.INDEX);
         for (String shard : snapshot.shards()) fetch(commit, shard);
         if (snapshot.isComplete()) cache.remember(revision, commit);
-        return commit;
+        return confirmed(commit);
     }
 
     /** Asks which commit the revision names. */
@@ -132,9 +135,7 @@ public final class Hub {
         if (cache.knows(commit, file)) return;
         Optional<HttpResponse<Void>> found = find(commit, file);
         if (found.isEmpty()) return;
-        if (cache.unmarkAbsent(commit, file))
-            System.err.println("warning: the cache said wrongly that " + name + " has no " + file
-                    + "; it is downloaded now, so results may differ from earlier ones");
+        cache.unmarkAbsent(commit, file);
         HttpResponse<Void> answer = found.get();
         String etag = etag(answer.headers(), file);
         long bytes = size(answer);
@@ -180,11 +181,9 @@ public final class Hub {
                 return Optional.empty();
             }
         }
-        String got = "HTTP status 404 for " + file + " from " + settings.endpoint();
-        if (listing.has(file)) throw new IOException(got + ", which lists that file");
-        if (cache.snapshot(commit).settings().contains(file))
-            System.err.println("warning: " + name + " is used without " + file + ", after " + got
-                    + ", which does not say whether the model has that file; if it has, the results are wrong");
+        if (listing.has(file))
+            throw new IOException(
+                    "HTTP status 404 for " + file + " from " + settings.endpoint() + ", which lists that file");
         return Optional.empty();
     }
 

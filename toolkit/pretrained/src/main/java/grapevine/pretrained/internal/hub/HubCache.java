@@ -100,9 +100,9 @@ public final class HubCache {
         Files.writeString(inFolder(mark), "confirmed\n");
     }
 
-    /** Removes the mark of a file that exists after all, and says whether there was one. */
-    boolean unmarkAbsent(String commit, String file) throws IOException {
-        return Files.deleteIfExists(absence(commit, file));
+    /** Removes the mark of a file that exists after all. */
+    void unmarkAbsent(String commit, String file) throws IOException {
+        Files.deleteIfExists(absence(commit, file));
     }
 
     private Path absence(String commit, String file) {
