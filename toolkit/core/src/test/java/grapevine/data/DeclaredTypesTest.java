@@ -230,10 +230,7 @@ class DeclaredTypesTest {
         assertTrue(refusal(file("t.csv", "day,label\n2024-01-01,a\n18:30,b\n2024-01-03,a\n"))
                 .startsWith("t.csv line 3 needs a date like"));
         Path mixed = folder.resolve("t.csv");
-        Dataset tested = file("dates.csv", "day,label\n2024-01-01,a\n2024-01-02,b\n")
-                .test(mixed)
-                .read();
-        assertTrue(tested.notes().toString().contains("warning: day has both dates and times without a date"));
+        assertTrue(refusal(file("dates.csv", "day,label\n2024-01-01,a\n2024-01-02,b\n").test(mixed)).startsWith("t.csv line 3 needs a date like"));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package grapevine.data;
 
+import grapevine.fixtures.StandardError;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static grapevine.data.CsvCasesTest.refusal;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -62,12 +64,14 @@ class ExportedTablesTest {
             assertSameFeatures(csv(table), csv(table + name + ",10,9.75\n"));
     }
 
-    @Test
-    void aLastRowOfSumsWithoutATitleGetsAWarning() throws IOException {
-        String table = "a,label\n" + rows(i -> i + ".5," + i + ".25");
-        assertTold("holds the sum of label, a", csv(table + "200,195\n").load().notes());
-        assertFalse(csv(table + "300,295\n").load().notes().toString().contains("sum of"));
-    }
+@Test void aLastRowOfSumsWithoutATitleIsRefused() throws IOException {
+String table = "a,label\n" + rows(i -> i + ".5," + i + ".25");
+Csv summed = csv(table + "200,195\n");
+assertTold("line 22 needs a value in a, got 200, which is the sum of the rows above; call dropRows(\"a\", \"200\") if the row is a total, or else asWritten(\"a\")", refusal(summed));
+assertSameFeatures(csv(table), summed.dropRows("a", "200"));
+assertEquals(17, summed.asWritten("a", "label").load().train().size());
+assertEquals(17, csv(table + "300,295\n").load().train().size());
+}
 
     @Test
     void theHeaderOfSavetxtIsFoundBehindItsCommentSign() throws IOException {
@@ -127,53 +131,44 @@ class ExportedTablesTest {
     }
 
     @Test
-    void aSplitOfFewRecordsWithManyCopiesGetsAWarning() throws IOException {
+    void aSplitOfFewRecordsWithManyCopiesIsNoted() throws IOException {
         Csv survey = csv("a,label\n" + rows(i -> i % 4 + "," + i % 3).repeat(3));
         assertEquals(List.of(), survey.load().notes());
         Csv copied = csv(
                 "a,b,label\n" + rows(i -> i + ".25," + i * i + ".5," + i % 3).repeat(10));
-        assertTold("warning: only 20 of 200 rows differ", copied.load().notes());
+        assertTold("only 20 of 200 rows differ", copied.load().notes());
     }
 
-    @Test
-    void anEmptyRowThatShiftsPredictionsGetsAWarning() throws IOException {
-        TableEncoding encoding = csv("a,b,label\n" + rows(i -> i + ".5,1," + i % 2))
-                .load()
-                .metadata()
-                .encoding();
-        PrintStream before = System.err;
-        ByteArrayOutputStream told = new ByteArrayOutputStream();
-        System.setErr(new PrintStream(told, true, StandardCharsets.UTF_8));
-        try {
-            ReadRows.of(encoding, csv("a,b\n1,2\n3,4\n,\n\n").file());
-            assertEquals(0, told.size());
-            ReadRows.of(encoding, csv("a,b\n1,2\n,\n3,4\n").file());
-        } finally {
-            System.setErr(before);
-        }
-        assertTold("warning: empty rows get no prediction, the first in line 3", told.toString(StandardCharsets.UTF_8));
-    }
+@Test void anEmptyRowBetweenRowsToPredictIsARow() throws IOException {
+Csv trained = csv("a,b,label\n" + rows(i -> i + ".5,1," + i % 2));
+TableEncoding encoding = trained.load().metadata().encoding();
+assertEquals(4, ReadRows.of(encoding, csv("a,b\n1,2\n\n3,4\n,\n\n").file()).features.length);
+for (String gap : List.of("a,b\n1,2\n,\n3,4\n", "a,b,label\n1,2,0\n,,\n3,4,1\n")) {
+Path file = csv(gap).file();
+assertTold("line 3 needs a value in a, got none", assertThrows(IllegalArgumentException.class, () -> ReadRows.of(encoding, file)).getMessage());
+assertEquals(6, ReadRows.of(trained.fillMissing(true).load().metadata().encoding(), file).features.length);
+}
+}
 
-    @Test
-    void theSummaryRepeatsOnlyWarnings() throws IOException {
-        String summary = csv("a;b;label\n" + rows(i -> i + ".5;" + i % 2 + ";" + i % 2))
-                .load()
-                .toString();
-        assertTold("warning: b repeats the label", summary);
-        assertFalse(summary.contains("split at"), summary);
-    }
+@Test void whatTheReaderDidIsNotedAndNotPrinted() throws IOException {
+Csv table = csv("a;b;label\n" + rows(i -> i + ",5;" + i % 3 + ";" + i % 2));
+assertEquals(List.of(), StandardError.linesOf(table::load));
+assertTold("split at", table.load().notes());
+assertFalse(table.load().toString().contains("split at"));
+}
 
     private String notes(String header, IntFunction<String> row) throws IOException {
         return csv(header + "\n" + rows(row)).load().notes().toString();
     }
 
-    @Test
-    void aCounterGetsAWarningInAnyOrder() throws IOException {
-        String warning = "warning: Sample looks like an id or a counter";
-        assertTold(warning, notes("Sample,a,label", i -> (2000 - 3 * i) + "," + i + ".5," + i / 10));
-        assertTold(warning, notes("Sample,a,label", i -> (501 + 7 * i % 20) + "," + i + ".5," + i % 2));
-        assertEquals("[]", notes("age,a,label", i -> (20 + 7 * i % 43) + "," + i + ".5," + i % 2));
-    }
+@Test void aCounterInATableThatIsSortedByClassIsRefused() throws IOException {
+IntFunction<String> sorted = i -> (2000 - 3 * i) + "," + i + ".5," + i / 10;
+Csv counted = csv("Sample,a,label\n" + rows(sorted));
+assertTold("got Sample; call leaveOut(\"Sample\"), or keep(\"Sample\") if it is a measurement", refusal(counted));
+assertEquals(List.of(2), counted.keep("Sample").load().shape());
+assertEquals("[]", notes("weight,a,label", sorted));
+assertEquals("[]", notes("Sample,a,label", i -> (501 + i) + "," + i + ".5," + i % 2));
+}
 
     @Test
     void anIdIsLeftOutUnderANameWithoutSeparator() throws IOException {
@@ -184,16 +179,19 @@ class ExportedTablesTest {
     }
 
     @Test
-    void labelsThatMayBeOneGetAWarning() throws IOException {
+    void labelsThatMayBeOneAreRefused() throws IOException {
         for (List<String> labels : List.of(
                 List.of("yes", "Y", "no"),
                 List.of("not ripe", "not_ripe", "ripe"),
                 List.of("Sea-bass", "seabass", "cod")))
-            assertTold(
-                    "warning: \"" + labels.get(0) + "\" and \"" + labels.get(1) + "\" are kept apart in label",
-                    notes("a,label", i -> i + ".5," + labels.get(i % 3)));
+            {
+Csv table = csv("a,label\n" + rows(i -> i + ".5," + labels.get(i % 3)));
+assertTold("line 3 needs one spelling in label, got " + labels.get(1) + " beside " + labels.get(0), refusal(table));
+assertEquals(2, table.replace("label", labels.get(1), labels.get(0)).load().classes().size());
+assertEquals(3, table.asWritten("label").load().classes().size());
+}
         for (List<String> labels : List.of(
-                List.of("A", "AB", "B"),
+                List.of("A", "AB", "B"), List.of("V", "VIII", "X"), List.of("S", "M", "Medium rare"),
                 List.of("A", "A-", "A+"),
                 List.of("1-2", "12", "-12"),
                 List.of("<=50K", ">50K", "?K")))
@@ -201,21 +199,23 @@ class ExportedTablesTest {
     }
 
     @Test
-    void ninesFarFromAllOtherNumbersGetAWarning() throws IOException {
+    void ninesFarFromAllOtherNumbersAreRefused() throws IOException {
         for (String mark : List.of("-999", "9999", "-999.9")) {
             Csv table = csv("a,b,label\n" + rows(i -> (i % 7 == 3 ? mark : i + ".5") + "," + i + ".25," + i % 2));
-            assertTold("call missing(\"" + mark + "\")", table.load().notes());
+            assertTold("call missingIn(\"a\", \"" + mark + "\").fillMissing(true) if it marks a gap, or else asWritten(\"a\")", refusal(table));
             assertEquals(List.of(), table.missing(mark).fillMissing(true).load().notes());
         }
-        assertTold("missing(\"-99\")", notes("a,label", i -> i + ".5," + (i == 3 ? "-99" : i + ".25")));
+        assertTold("missingIn(\"label\", \"-99\").dropUnlabelled(true)", refusal(csv("a,label\n" + rows(i -> i + ".5," + (i == 3 ? "-99" : i + ".25")))));
         assertEquals("[]", notes("price,label", i -> (i == 3 ? "999" : 40 * i + ".5") + "," + i % 2));
     }
 
     @Test
-    void integersWithLeadingZerosGetAWarning() throws IOException {
+    void integersWithLeadingZerosAreCodes() throws IOException {
         List<String> codes = List.of("10115", "01067", "80331");
         Csv table = csv("zip,a,label\n" + rows(i -> codes.get(i % 3) + "," + i + ".5," + i % 2));
-        assertTold("warning: zip has codes such as 01067", table.load().notes());
+        assertSameFeatures(table.words("zip"), table);
+assertEquals(List.of(2), table.asWritten("zip").load().shape());
+assertTold("line 2 needs a quantity in zip, got 0100, which looks like a code", refusal(csv("zip,a,label\n" + rows(i -> "0" + (100 + 7 * i) + "," + i + ".5," + i % 2))));
         assertEquals(List.of(), table.words("zip").load().notes());
         assertEquals("[]", notes("month,a,label", i -> "0" + i % 9 + "," + i + ".5," + i % 2));
     }
@@ -228,20 +228,4 @@ class ExportedTablesTest {
         assertSameFeatures(plain, csv(" a | label\n---+------\n" + rows(i -> i + ".5 | " + i % 2) + "(20 rows)\n"));
     }
 
-    @Test
-    void manyGuessesDoNotHideAWarning() throws IOException {
-        List<String> units = List.of("g", "kg", "m", "cm", "mm", "km", "s", "h", "l", "ml", "V", "A", "W");
-        Csv table = csv(String.join("_,", units) + "_,copy,label\n"
-                + rows(i -> i + " " + String.join("," + i + " ", units) + "," + i % 2 + "," + i % 2));
-        PrintStream before = System.err;
-        ByteArrayOutputStream told = new ByteArrayOutputStream();
-        System.setErr(new PrintStream(told, true, StandardCharsets.UTF_8));
-        try {
-            table.load();
-        } finally {
-            System.setErr(before);
-        }
-        assertTold("warning: copy repeats the label", told.toString(StandardCharsets.UTF_8));
-        assertTold("and 1 more", told.toString(StandardCharsets.UTF_8));
-    }
 }

@@ -1,5 +1,6 @@
 package grapevine.data;
 
+import grapevine.internal.migration.OldReaders;
 import static grapevine.data.CsvCasesTest.refusal;
 import static grapevine.data.SiteTablesTest.csv;
 import static grapevine.data.SiteTablesTest.file;
@@ -44,23 +45,18 @@ class HonestSplitTest {
         return Arrays.stream(values).boxed().collect(Collectors.toSet());
     }
 
-    @Test
-    void sortedTimesAndRepeatingIdsGetAWarningEvenIfLeftOut() {
-        Csv hourly = new Csv(file("hourly.csv"), "level"), trees = new Csv(file("repeated-trees.csv"), "crop");
-        List<String> sorted = List.of(
-                "warning: the rows are sorted by time, and random test rows flatter a series; call holdOutLatest(\"time\") to test on the latest");
-        assertEquals(sorted, warnings(hourly));
-        assertEquals(sorted, warnings(hourly.leaveOut("time")));
-        assertEquals(List.of(), warnings(hourly.holdOutLatest("time")));
-        assertEquals(
-                List.of(
-                        "warning: rows with the same tree_id are on both sides of the split; call holdOutGroups(\"tree_id\") to test on new ones"),
-                warnings(trees.leaveOut("tree_id")));
-        assertEquals(List.of(), warnings(trees.leaveOut("tree_id").holdOutGroups("tree_id")));
-    }
+@Test void sortedTimesAndRepeatingIdsDecideTheTestRowsEvenIfLeftOut() {
+Csv hourly = new Csv(file("hourly.csv"), "level"), trees = new Csv(file("repeated-trees.csv"), "crop");
+assertEquals(hourly.holdOutLatest("time").keep("time").load().checksum(), hourly.load().checksum());
+assertEquals(hourly.holdOutLatest("time").load().checksum(), hourly.leaveOut("time").load().checksum());
+for (Csv same : List.of(trees, trees.leaveOut("tree_id"), trees.select("girth", "rain")))
+assertEquals(trees.holdOutGroups("tree_id").load().checksum(), same.load().checksum());
+for (Csv table : List.of(hourly, trees))
+assertEquals(OldReaders.lenient(table).load().checksum(), table.holdOutRandom(true).load().checksum());
+}
 
     @Test
-    void severalSeriesAndClassesThatOnlyTheTestRowsHaveGetAWarning() throws IOException {
+    void severalSeriesAreKeptApartOrRefused() throws IOException {
         Csv pigs = new Csv(
                 write(
                         folder.resolve("pigs.csv"),
@@ -68,27 +64,24 @@ class HonestSplitTest {
                         240,
                         i -> "p" + i / 8 + "," + i % 8 + "," + i * 37 % 41 + "," + i / 8 % 2),
                 "label");
-        assertTrue(warnings(pigs).get(0).endsWith("holdOutGroups(\"pig\") to test on new ones"));
-        assertTrue(warnings(pigs.window(new Window(3))).get(0).contains("per(\"pig\")"));
-        assertEquals(List.of(), warnings(pigs.window(new Window(3).per("pig"))));
+        assertEquals(pigs.holdOutGroups("pig").load().checksum(), pigs.load().checksum());
+assertEquals(pigs.window(new Window(3).per("pig")).load().checksum(), pigs.window(new Window(3)).load().checksum());
         Csv runs = new Csv(
                 write(folder.resolve("runs.csv"), "time,x,label", 60, i -> i % 12 + "," + i * 37 % 41 + "," + i / 25),
                 "label");
-        assertEquals(
-                List.of("warning: time starts again", "warning: only test rows have the label 2"),
-                warnings(runs.window(new Window(2))).stream()
-                        .map(line -> line.replaceFirst("( within|, so).*", ""))
-                        .toList());
+        assertTrue(refusal(runs.window(new Window(2))).startsWith("runs.csv line 14 needs a later time than the row before"));
+assertTrue(runs.window(new Window(2)).asWritten("time").load().notes().contains("only test rows have the label 2, so they count as errors"));
     }
 
     @Test
-    void aDayOfTheMonthIsAdvisedWithItsMonth() throws IOException {
+    void aDayOfTheMonthCountsWithItsMonth() throws IOException {
         Path file = write(
                 folder.resolve("days.csv"),
                 "Day,Month,label",
                 90,
                 i -> 1 + i % 30 + "," + (1 + i / 30) + "," + i / 7 % 2);
-        assertTrue(warnings(new Csv(file, "label")).get(0).contains("holdOutLatest(\"Month\", \"Day\")"));
+        Csv days = new Csv(file, "label");
+assertEquals(days.holdOutLatest("Month", "Day").keep("Month", "Day").load().checksum(), days.load().checksum());
     }
 
     @Test
@@ -173,7 +166,7 @@ class HonestSplitTest {
         }
         assertEquals(
                 List.of(3, 1), series().window(new Window(3).per("unit")).load().shape());
-        assertTrue(warnings(series().window(new Window(3))).get(0).contains("per(column)"));
+        assertTrue(refusal(series().window(new Window(3))).contains("per(column)"));
         assertTrue(refusal(series().window(new Window(30).per("unit"))).endsWith("choose a shorter Window"));
     }
 

@@ -1,5 +1,7 @@
 package grapevine.data;
 
+import java.util.Arrays;
+import grapevine.internal.migration.OldReaders;
 import static grapevine.data.CsvCasesTest.refusal;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -58,22 +60,17 @@ class SiteTablesTest {
     }
 
     @Test
-    void labelsInTwoCodingsGetAWarningWhoseRemedyWorks() {
-        assertEquals(
-                List.of(
-                        "warning: label has no, yes at west, but 0, 1 at east; if they mean the same, call replace(\"label\", \"0\", \"no\").replace(\"label\", \"1\", \"yes\")"),
-                warnings(csv("site-labels")));
+    void labelsInTwoCodingsAreRefusedWithRemediesThatWork() {
+        assertEquals("east.csv line 2 needs the categories of other sites in label, no, yes at west, got 0, 1 at east; call replace(\"label\", \"0\", \"no\").replace(\"label\", \"1\", \"yes\") if they mean the same, or else asWritten(\"label\")", refusal(csv("site-labels")));
         Csv repaired = csv("site-labels").replace("label", "0", "no").replace("label", "1", "yes");
         assertEquals(List.of("no", "yes"), repaired.load().classes());
+assertEquals(4, csv("site-labels").asWritten("label").load().classes().size());
         assertEquals(List.of(), repaired.load().notes());
     }
 
     @Test
-    void categoriesInTwoCodingsGetAWarningWhoseRemedyWorks() {
-        assertEquals(
-                List.of(
-                        "warning: sprayed has no, yes at east, but N, Y at west; if they mean the same, call replace(\"sprayed\", \"N\", \"no\").replace(\"sprayed\", \"Y\", \"yes\")"),
-                warnings(csv("site-words")));
+    void categoriesInTwoCodingsAreRefusedWithARemedyThatWorks() {
+        assertEquals("west.csv line 2 needs the categories of other sites in sprayed, no, yes at east, got N, Y at west; call replace(\"sprayed\", \"N\", \"no\").replace(\"sprayed\", \"Y\", \"yes\") if they mean the same, or else asWritten(\"sprayed\")", refusal(csv("site-words")));
         Csv repaired = csv("site-words").replace("sprayed", "N", "no").replace("sprayed", "Y", "yes");
         assertEquals(3, repaired.load().train().width());
         assertEquals(List.of(), repaired.load().notes());
@@ -84,7 +81,7 @@ class SiteTablesTest {
         write(folder.resolve("a.csv"), "smoker,x,label", 20, i -> i / 2 % 2 + "," + plain(i));
         write(folder.resolve("b.csv"), "smoker,x,label", 20, i -> (i / 2 % 2 == 0 ? "no," : "yes,") + plain(i));
         assertTrue(refusal(new Csv(folder, "label"))
-                .endsWith("call replace(\"smoker\", \"0\", \"no\").replace(\"smoker\", \"1\", \"yes\")"));
+                .contains("call replace(\"smoker\", \"0\", \"no\").replace(\"smoker\", \"1\", \"yes\")"));
     }
 
     @Test
@@ -93,9 +90,7 @@ class SiteTablesTest {
         site("b.csv", i -> 5 * (i % 2) + i / 99.0 + "," + i % 2);
         site("c.csv", i -> 5 * (i % 2) + i / 98.0 + "," + (1 + i % 2));
         Csv csv = new Csv(folder, "label");
-        assertTrue(warnings(csv)
-                .get(0)
-                .endsWith("replace(\"label\", \"1\", \"0\", \"c\").replace(\"label\", \"2\", \"1\", \"c\")"));
+        assertTrue(refusal(csv).contains("replace(\"label\", \"1\", \"0\", \"c\").replace(\"label\", \"2\", \"1\", \"c\")"));
         Samples train = csv.replace("label", "1", "0", "c")
                 .replace("label", "2", "1", "c")
                 .load()
@@ -109,11 +104,9 @@ class SiteTablesTest {
             write(folder.resolve(name), "sex,x,label", 50, i -> (i % 5 == 0 ? "0," : "1,") + plain(i));
         write(folder.resolve("codes/b.csv"), "sex,x,label", 40, i -> (i % 5 == 0 ? "2," : "1,") + plain(i));
         write(folder.resolve("letters/b.csv"), "sex,x,label", 40, i -> (i % 5 == 0 ? "F," : "M,") + plain(i));
-        assertTrue(warnings(new Csv(folder.resolve("codes"), "label"))
-                .get(0)
-                .endsWith("check which code is which, and call replace(\"sex\", \"2\", \"0\", \"b\")"));
+        assertTrue(refusal(new Csv(folder.resolve("codes"), "label")).contains("check which code is which; call replace(\"sex\", \"2\", \"0\", \"b\")"));
         assertTrue(refusal(new Csv(folder.resolve("letters"), "label"))
-                .endsWith("replace(\"sex\", \"F\", ...) and so on"));
+                .contains("replace(\"sex\", \"F\", ...) and so on"));
     }
 
     @Test
@@ -123,39 +116,31 @@ class SiteTablesTest {
                 "age,sex,slope,label",
                 60,
                 i -> (i % 15 == 0 ? "-9,-9,-9" : 40 + i % 29 + "," + i % 3 / 2 + "," + (i % 11 - 2)) + "," + i % 2);
-        assertEquals(
-                List.of(
-                        "warning: -9 is far from the other numbers in age, sex, slope; call missing(\"-9\") if it marks a gap"),
-                warnings(new Csv(file, "label")));
+        assertEquals(List.of("age, -9", "sex, -9", "slope, -9"), gapCodes(new Csv(file, "label")));
     }
 
     @Test
     void unknownNamesOfOneClassAreFoundByTheirRows() throws IOException {
         site("a.csv", i -> 5 * (i % 2) + i / 100.0 + "," + (i % 2 == 0 ? "healthy" : "sick"));
         site("b.csv", i -> 5 * (i % 2) + i / 99.0 + "," + (i % 2 == 0 ? "control" : "case"));
-        assertTrue(warnings(new Csv(folder, "label"))
-                .get(0)
-                .endsWith("replace(\"label\", \"case\", \"sick\").replace(\"label\", \"control\", \"healthy\")"));
+        assertTrue(refusal(new Csv(folder, "label")).contains("replace(\"label\", \"case\", \"sick\").replace(\"label\", \"control\", \"healthy\")"));
     }
 
     @Test
-    void sitesThatMerelyHaveOtherClassesAndValuesGetNoWarning() throws IOException {
+    void sitesThatMerelyHaveOtherClassesAndValuesAreRead() throws IOException {
         for (int site = 0; site < 3; site++) {
             int first = site;
             site("overlap/" + site + ".csv", i -> 5 * (first + i % 2) + i / 100.0 + "," + (first + i % 2));
             site("apart/" + site + ".csv", i -> 5 * (2 * first + i % 2) + i / 100.0 + "," + (2 * first + i % 2));
         }
-        assertEquals(List.of(), warnings(new Csv(folder.resolve("overlap"), "label")));
-        assertEquals(List.of(), warnings(new Csv(folder.resolve("overlap"), "label").files("0.csv", "1.csv")));
-        assertEquals(List.of(), warnings(new Csv(folder.resolve("apart"), "label").files("1.csv", "2.csv")));
+        assertEquals(4, new Csv(folder.resolve("overlap"), "label").load().classes().size());
+        assertEquals(3, new Csv(folder.resolve("overlap"), "label").files("0.csv", "1.csv").load().classes().size());
+        assertEquals(4, new Csv(folder.resolve("apart"), "label").files("1.csv", "2.csv").load().classes().size());
     }
 
     @Test
-    void anotherUnitGetsAWarningWhoseRemedyWorks() {
-        assertEquals(
-                List.of(
-                        "warning: height is 1.61 to 2.94 at east, but 162 to 294 at west; if the units differ, call rescale(\"height\", 0.01, \"west\")"),
-                warnings(csv("site-units")));
+    void anotherUnitIsRefusedWithARemedyThatWorks() {
+        assertEquals("west.csv line 2 needs the unit of other sites in height, 1.61 to 2.94 at east, got 162 to 294 at west; call rescale(\"height\", 0.01, \"west\") if the units differ, or else asWritten(\"height\")", refusal(csv("site-units")));
         assertEquals(
                 List.of(),
                 csv("site-units").rescale("height", 0.01, "west").load().notes());
@@ -171,9 +156,7 @@ class SiteTablesTest {
                 "temperature,label",
                 40,
                 i -> (float) (1.8 * celsius.apply(i) + 32) + "," + i % 2);
-        assertTrue(warnings(new Csv(folder.resolve("bare"), "label"))
-                .get(0)
-                .endsWith("rescale(\"temperature\", 0.555556, -17.7778, \"b\")"));
+        assertTrue(refusal(new Csv(folder.resolve("bare"), "label")).contains("rescale(\"temperature\", 0.555556, -17.7778, \"b\")"));
         write(folder.resolve("units/a.csv"), "temperature,label", 40, i -> celsius.apply(i) + " °C," + i % 2);
         write(
                 folder.resolve("units/b.csv"),
@@ -190,41 +173,25 @@ class SiteTablesTest {
     @Test
     void zerosThatFillASiteAreAGapInOneColumn() {
         Csv csv = csv("site-zeros.csv").clients("site");
-        assertEquals(
-                List.of(
-                        "warning: sugar is 0 in nearly all rows of north, far from its values elsewhere; call missingIn(\"sugar\", \"0\") if it marks a gap"),
-                warnings(csv));
+        assertEquals("site-zeros.csv line 3 needs a measurement in sugar, got 0 as in nearly all rows of north, far from the numbers elsewhere; call missingIn(\"sugar\", \"0\").fillMissing(true) if it marks a gap, or else asWritten(\"sugar\")", refusal(csv));
         Dataset filled = csv.missingIn("sugar", "0").fillMissing(true).load();
         assertEquals(15, filled.metadata().columns().get(1).filled());
         assertEquals(List.of("filled all of sugar at north from the other sites"), filled.notes());
     }
 
-    @Test
-    void anyRepeatedNumberThatStandsApartGetsAWarning() throws IOException {
-        assertEquals(
-                List.of(
-                        "warning: -200 is far from the other numbers in damp, yield; call missing(\"-200\") if it marks a gap"),
-                warnings(new Csv(file("gap-code.csv"), "yield")));
-        assertEquals(2, warnings(csv("two-gap-codes.csv")).size());
-        for (String code : List.of("-1", "9998", "-32768")) {
-            Path file = write(
-                    folder.resolve(code + ".csv"),
-                    "age,label",
-                    60,
-                    i -> (i % 15 == 0 ? code : "" + (20 + i * 7 % 53)) + "," + i % 2);
-            assertEquals(
-                    List.of("warning: " + code + " is far from the other numbers in age; call missing(\"" + code
-                            + "\") if it marks a gap"),
-                    warnings(new Csv(file, "label")));
-        }
-        Path both = write(
-                folder.resolve("both.csv"),
-                "age,side,label",
-                60,
-                i -> (i % 15 == 0 ? -1 : 20 + i * 7 % 53) + "," + (i % 3 - 1) + "," + i % 2);
-        assertTrue(
-                warnings(new Csv(both, "label")).get(0).endsWith("call missingIn(\"age\", \"-1\") if it marks a gap"));
-    }
+/** The column and the code in each line of the refusal. */
+private static List<String> gapCodes(Csv csv) {
+return refusal(csv).lines().map(line -> line.replaceFirst(".*missingIn\\((.*?)\\).*", "$1").replace("\"", "")).toList();
+}
+
+@Test void aRepeatedCodeThatStandsApartIsRefused() throws IOException {
+assertEquals(List.of("damp, -200", "yield, -200"), gapCodes(new Csv(file("gap-code.csv"), "yield")));
+assertEquals(List.of("age, -999", "age, -888"), gapCodes(csv("two-gap-codes.csv")));
+for (String code : List.of("-1", "9998", "-32768")) {
+Path file = write(folder.resolve(code + ".csv"), "age,side,label", 60, i -> (i % 15 == 0 ? code : "" + (20 + i * 7 % 53)) + "," + (i % 3 - 1) + "," + i % 2);
+assertEquals(List.of("age, " + code), gapCodes(new Csv(file, "label")));
+}
+}
 
     @Test
     void correctionsThatFitNothingAreReported() {
@@ -232,9 +199,7 @@ class SiteTablesTest {
                 "rescale(\"height\", 0.01) needs clients of the data, got south; they are east, west",
                 refusal(csv("site-units").rescale("height", 0.01, "south")));
         assertTrue(refusal(csv("site-units").missingIn("hight", "0")).contains("needs the column hight"));
-        assertEquals(
-                List.of("warning: replace(\"label\", \"x\", \"y\") changes no cell"),
-                warnings(csv("split-files").replace("label", "x", "y")));
+        assertTrue(csv("split-files").replace("label", "x", "y").load().notes().contains("replace(\"label\", \"x\", \"y\") changes no cell of the training rows"));
     }
 
     @Test
@@ -290,11 +255,13 @@ class SiteTablesTest {
                 csv.dropUnlabelled(true).load().notes());
         Csv tested = new Csv(site("a.csv", SiteTablesTest::plain), "label")
                 .test(site("b.csv", i -> i < 3 ? "1,rotten" : plain(i)));
-        assertTrue(refusal(tested).endsWith("leave out the 3 such rows"));
-        assertEquals(37, tested.dropUnlabelled(true).load().test().size());
-        assertTrue(warnings(tested.dropUnlabelled(true))
-                .get(0)
-                .contains("3 rows with a label that the training rows lack"));
+        for (Csv unsettled : List.of(tested, tested.dropUnlabelled(true)))
+assertTrue(refusal(unsettled).startsWith("b.csv line 2 needs a label of the training rows in label, got rotten; "));
+assertEquals(37, tested.dropRows("label", "rotten").load().test().size());
+Dataset kept = tested.asWritten("label").load();
+assertEquals(List.of("green", "ripe", "rotten"), kept.classes());
+assertArrayEquals(new int[] {2, 2, 2, 1}, Arrays.copyOf(kept.test().labels(), 4));
+assertEquals(37, OldReaders.lenient(tested.dropUnlabelled(true)).load().test().size());
     }
 
     @Test

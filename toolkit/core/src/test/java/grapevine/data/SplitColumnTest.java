@@ -1,5 +1,7 @@
 package grapevine.data;
 
+import grapevine.internal.migration.OldReaders;
+import static grapevine.data.CsvCasesTest.refusal;
 import static grapevine.fixtures.Refusals.refused;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -20,7 +22,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SplitColumnTest {
-    private static final String WARNING = "warning: fold marks training and test rows, but is a feature; call ";
 
     @TempDir
     Path folder;
@@ -39,27 +40,28 @@ class SplitColumnTest {
         return List.of(source.load().train().size(), source.load().test().size());
     }
 
-    @Test
-    void aColumnOfPartsGetsAWarningWhoseRemediesEndIt() throws IOException {
-        Csv csv = table("train", "train", "test");
-        String warning = WARNING + "splitBy(\"fold\") to split by it, or leaveOut(\"fold\")";
-        assertEquals(List.of("t.csv: " + warning), StandardError.linesOf(csv::load));
-        assertEquals(csv.keep("fold").load().checksum(), csv.load().checksum());
-        for (Csv quiet :
-                List.of(csv.splitBy("fold"), csv.leaveOut("fold"), csv.keep("fold"), table("train", "bus", "car")))
-            assertEquals(List.of(), quiet.load().notes());
-        assertEquals(List.of(warning), table("Training", "VAL", "unused").load().notes());
-        assertEquals(
-                List.of(WARNING + "leaveOut(\"fold\")"),
-                csv.test(csv.file()).load().notes());
-    }
+@Test void aColumnOfPartsChoosesTheTestRowsUnlessAnOptionGivesItAnotherUse() throws IOException {
+Csv csv = table("train", "train", "test");
+String marked = csv.splitBy("fold").load().checksum();
+assertEquals(marked, csv.load().checksum());
+assertEquals(csv.splitBy("fold").select("x").load().checksum(), csv.select("x").load().checksum());
+assertEquals(OldReaders.lenient(csv).load().checksum(), csv.keep("fold").load().checksum());
+assertEquals(2, csv.leaveOut("fold").load().test().size());
+assertTrue(refusal(csv.test(csv.file())).startsWith("t.csv needs one way to choose its test rows, got the marks in fold beside test files"));
+assertTrue(refusal(table("Training", "VAL", "unused")).startsWith("t.csv line 4 needs train, validation or test in fold, got unused"));
+assertEquals(List.of(), table("train", "bus", "car").load().notes());
+for (List<String> flags : List.of(List.of("is_test", "0", "1"), List.of("in_train", "True", "False"))) {
+Files.writeString(table("A", "A", "B").file(), Files.readString(csv.file()).replace("fold", flags.get(0)).replace("A", flags.get(1)).replace("B", flags.get(2)));
+assertEquals(marked, csv.read().checksum());
+}
+}
 
     @Test
     void theMarkedRowsAreTheTestRowsOfTheirClients() throws IOException {
         Csv csv = table("train", "Train", "TEST").clients("site").splitBy("fold");
         var memory =
                 new TableSource(tech.tablesaw.api.Table.read().csv(csv.file().toFile()), "y");
-        assertTrue(memory.load().notes().stream().anyMatch(note -> note.startsWith(WARNING)));
+        
         for (Source source :
                 List.of(csv, csv.leaveOut("fold"), memory.clients("site").splitBy("fold"))) {
             Samples test = source.load().test();
@@ -130,8 +132,7 @@ class SplitColumnTest {
     void contradictionsAreRefused() throws IOException {
         Csv csv = table("train"), split = csv.splitBy("fold");
         refused(
-                "splitBy(\"fold\") needs training and test rows in t.csv, got 12 and 0; call leaveOut(\"fold\") instead"
-                        + " for a random split",
+                "splitBy(\"fold\") needs training and test rows in t.csv, got 12 and 0; call leaveOut(\"fold\") instead to have test rows drawn",
                 split::load);
         assertEquals(List.of(10, 2), sizes(csv.leaveOut("fold")));
         refused("a table needs test(...) or splitBy, got both; leave one out", () -> split.test(csv.file()));

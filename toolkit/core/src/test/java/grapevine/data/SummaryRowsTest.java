@@ -42,7 +42,12 @@ class SummaryRowsTest {
         return data.train().size() + data.test().size();
     }
 
-    private static List<String> about(Dataset data) {
+    private static void assertRefused(Csv csv, int line, String cell) {
+String message = assertThrows(IllegalArgumentException.class, csv::read).getMessage();
+assertTrue(message.matches("t.\\w+ \\w+ " + line + " needs an example, got what looks like a summary of other rows; call dropRows\\(\"\\w+\", \"" + cell + "\"\\) if it is one, or else asWritten.*"), message);
+}
+
+private static List<String> about(Dataset data) {
         return data.notes().stream()
                 .filter(note -> note.contains("summary") || note.contains("totals"))
                 .toList();
@@ -61,14 +66,12 @@ class SummaryRowsTest {
 
     @ParameterizedTest
     @CsvSource({"Max,12", "SD,3.61", "n,12"})
-    void aLastStatisticOfTheOnlyNumbersGetsAWarning(String name, String number) throws IOException {
+    void aLastStatisticOfTheOnlyNumbersIsRefused(String name, String number) throws IOException {
         String rows = (EAST + WEST).replaceAll(",\\d+\n", "\n");
-        Dataset data = csv("plot,label\n" + rows + name + "," + number + "\n").read();
-        assertEquals(13, rows(data));
-        assertEquals(
-                List.of("warning: what looks like a summary in line 14 is read as an example, such as " + name
-                        + "; remove it if it is none"),
-                about(data));
+        Csv table = csv("plot,label\n" + rows + name + "," + number + "\n");
+assertRefused(table, 14, name);
+assertEquals(13, rows(table.asWritten("plot").read()));
+assertEquals(12, rows(table.dropRows("plot", name).read()));
     }
 
     @ParameterizedTest
@@ -155,19 +158,16 @@ class SummaryRowsTest {
                 12, rows(csv("year," + HEAD + rows.replaceAll("(?m)^", "2024,")).read()));
     }
 
-    @Test
-    void aSummaryThatItsNumbersDoNotProveIsNamed() throws IOException {
-        Dataset data = csv(HEAD + EAST + "East Total,25,300\n" + WEST).read();
-        assertEquals(13, rows(data));
-        assertEquals(
-                List.of(
-                        "warning: what looks like a summary in line 8 is read as an example, such as East Total; remove it if it is none"),
-                about(data));
-    }
+@Test void aSummaryThatItsNumbersDoNotProveIsRefused() throws IOException {
+Csv table = csv(HEAD + EAST + "East Total,25,300\n" + WEST);
+assertRefused(table, 8, "East Total");
+assertEquals(13, rows(table.asWritten("plot").read()));
+assertEquals(12, rows(table.leaveOut("plot").dropRows("plot", "East Total").read()));
+}
 
     @Test
     @Tag("slow")
-    void aGeneratedRowIsSkippedIfItsNumbersAreTheSummaryAndIsNamedOtherwise() throws IOException {
+    void aGeneratedRowIsSkippedIfItsNumbersAreTheSummaryAndIsKeptOtherwise() throws IOException {
         Random random = new Random(0);
         List<String> names =
                 List.of("Total", "TOTAL:", "Grand total", "Sum", "Partial or Total", "All", "Average", "mean");
@@ -186,17 +186,10 @@ class SummaryRowsTest {
                     names.get(kind) + "," + IntStream.of(areas).sum() / divisor + ","
                             + IntStream.of(labels).sum() / divisor);
             String text = HEAD + String.join("\n", lines);
-            Dataset data = csv(text).read();
-            assertEquals(summary ? size : size + 1, rows(data), text);
-            assertEquals(
-                    List.of(
-                            summary
-                                    ? "skipped totals in line " + (place + 2) + "; skipLines(lines) overrules"
-                                    : "warning: what looks like a summary in line " + (place + 2)
-                                            + " is read as an example, such as " + names.get(kind)
-                                            + "; remove it if it is none"),
-                    about(data),
-                    text);
+            Dataset data = csv(text).asWritten("plot").read();
+assertEquals(summary ? size : size + 1, rows(data), text);
+assertEquals(summary ? List.of("skipped totals in line " + (place + 2) + "; skipLines(lines) overrules") : List.of(), about(data), text);
+if (!summary && kind < 4 && place == size) assertRefused(csv(text), place + 2, names.get(kind));
         }
     }
 
@@ -229,19 +222,16 @@ class SummaryRowsTest {
         assertEquals(12, rows(rounded.read()));
         assertEquals(13, rows(OldReaders.totalsByName(rounded).read()));
         Csv chance = csv("plot,label\nAverage,45\n" + "u,30\nv,60\n".repeat(6));
-        assertEquals(13, rows(chance.read()));
+        assertRefused(chance, 2, "Average");
         assertEquals(12, rows(OldReaders.totalsByName(chance).read()));
     }
 
     @ParameterizedTest
     @CsvSource({"Fair,45,0", "Fair,45,3", "Average,45,3", "Average,44.8,3"})
-    void aLastAverageThatMayBeAnAnswerStaysWithAWarning(String level, String age, int visits) throws IOException {
+    void aLastAverageThatMayBeAnAnswerIsRefused(String level, String age, int visits) throws IOException {
         String answers = "Good,30,1\nPoor,60,5\n" + level + ",41,2\nGood,52,4\nPoor,41,3\n"; // means 44.8 and 3
         for (String rows : List.of(answers.repeat(4), answers.repeat(4).replace("Poor", level)))
-            assertEquals(
-                    List.of(
-                            "warning: what looks like a summary in line 22 is read as an example, such as Average; remove it if it is none"),
-                    about(csv(HEAD + rows + "Average," + age + "," + visits).read()));
+            assertRefused(csv(HEAD + rows + "Average," + age + "," + visits), 22, "Average");
     }
 
     @Test
@@ -251,20 +241,14 @@ class SummaryRowsTest {
                 rows(csv(HEAD + "Average,45,\n" + "u,30,1\nv,60,2\n".repeat(6)).read()));
     }
 
-    @Test
-    void totalsThatAreKeptGetOneWarningWhereverTheyStand() throws IOException {
-        for (String rows : List.of(
-                EAST + "Total,22,215\nspoilt,1,5\n" + WEST + "Total,60,429\nspoilt,3,9\n",
-                "men,3,20\nTotal,8,55\n".repeat(12),
-                EAST + "Total,1,2\nTotal,3,4\n" + WEST,
-                EAST + WEST + "Total,99,999\nAverage,9,99\n"))
-            for (String before : List.of("", "state,county,office,")) {
-                Dataset data = csv((HEAD + rows).replaceAll("(?m)^", before)).read();
-                assertEquals(rows.lines().count(), rows(data), rows);
-                assertEquals(1, about(data).size(), before + rows);
-                assertTrue(about(data).get(0).contains("is read as an example, such as Total"), rows);
-            }
-    }
+@Test void totalsThatMayBeExamplesAreRefusedWhereverTheyStand() throws IOException {
+for (String rows : List.of(EAST + "Total,22,215\nspoilt,1,5\n" + WEST + "Total,60,429\nspoilt,3,9\n", "men,3,20\nTotal,8,55\n".repeat(12), EAST + WEST + "Total,99,999\nAverage,9,99\n"))
+for (String before : List.of("", "state,county,office,")) {
+Csv table = csv((HEAD + rows).replaceAll("(?m)^", before));
+assertRefused(table, rows.lines().map(line -> line.substring(0, 3)).toList().indexOf("Tot") + 2, "Total");
+assertEquals(rows.lines().count(), rows(table.asWritten("plot").read()), rows);
+}
+}
 
     @ParameterizedTest
     @CsvSource({"'Total,78,630', 12", "'Average,2,90', 13", "'Total,99,', 12", "'Total,99', 12"})
@@ -278,16 +262,10 @@ class SummaryRowsTest {
                 ReadRows.labelled(data.metadata().encoding(), other, List.of(), false, false, false).labels.length);
     }
 
-    @Test
-    void aSumWithoutANameIsNamedEvenAboveAMean() throws IOException {
-        String numbers = (HEAD + EAST + WEST).replaceAll("(?m)^\\w+,", "");
-        assertTrue(
-                csv(numbers + "78,630\n6.5,52.5\n")
-                        .read()
-                        .notes()
-                        .contains(
-                                "warning: one of the last rows holds the sum of label, area; remove those that are no examples"));
-    }
+@Test void aSumWithoutANameIsRefusedEvenAboveAMean() throws IOException {
+Csv table = csv((HEAD + EAST + WEST).replaceAll("(?m)^\\w+,", "") + "78,630\n6.5,52.5\n");
+assertTrue(assertThrows(IllegalArgumentException.class, table::read).getMessage().startsWith("t.csv line 14 needs a value in label, got 630, which is the sum of the rows above"));
+}
 
     @Test
     void valuesThatSoundLikeSummariesAreExamples() throws IOException {
@@ -295,7 +273,7 @@ class SummaryRowsTest {
                 "Average,2,20\n" + EAST + "Average,5,40\n" + WEST + "Average,4,30\n",
                 EAST + "Max,12,95\n" + WEST,
                 "min,4,30\n" + EAST + "max,2,20\n" + WEST + "min,3,20\nmax,5,50\n",
-                EAST + "Total Recall,4,30\n" + WEST)) {
+                EAST + "Total,1,2\nTotal,3,4\n" + WEST, EAST + "total,4,30\n" + WEST, EAST + "Total Recall,4,30\n" + WEST)) {
             Dataset data = csv(HEAD + rows).read();
             assertEquals(rows.lines().count(), rows(data), rows);
             assertEquals(List.of(), about(data), rows);
@@ -306,14 +284,12 @@ class SummaryRowsTest {
     }
 
     @Test
-    void aTestFileLosesItsSubtotalsButAPeersFileOnlyNamesThem() throws IOException {
+    void aTestFileLosesItsSubtotalsButAPeersFileIsRefused() throws IOException {
         Path other = Files.writeString(folder.resolve("other.csv"), HEAD + EAST + "Total,21,210\n" + WEST);
         Dataset data = csv(HEAD + EAST + WEST).test(other).read();
         assertEquals(12, data.test().size());
-        List<String> told = StandardError.linesOf(() -> assertEquals(
-                13,
-                ReadRows.labelled(data.metadata().encoding(), other, List.of(), false, false, false).labels.length));
-        assertTrue(told.toString().contains("what looks like a summary in line 8"), told.toString());
+        assertEquals("other.csv line 8 needs an example, got what looks like a summary of other rows; remove it, or rename it if it is none",
+assertThrows(IllegalArgumentException.class, () -> ReadRows.labelled(data.metadata().encoding(), other, List.of(), false, false, false)).getMessage());
     }
 
     @Test
@@ -336,29 +312,24 @@ class SummaryRowsTest {
     }
 
     @Test
-    void theSummariesOfParquetAndJsonAreNamed() throws IOException, SQLException {
+    void theSummariesOfParquetAndJsonAreRefused() throws IOException, SQLException {
         String rows = EAST + "East Total,21,210\n" + WEST;
         Path parquet = TableWriters.parquet(
                 folder.resolve("t.parquet"), "FROM '" + csv(HEAD + rows).file() + "'");
         Path json = Files.writeString(
                 folder.resolve("t.jsonl"),
                 rows.replaceAll("(.*),(.*),(.*)", "{\"plot\":\"$1\",\"area\":$2,\"label\":$3}"));
-        for (Path file : List.of(parquet, json))
-            assertTrue(about(new Csv(file, "label").read())
-                    .toString()
-                    .contains(" 7 is read as an example, such as East Total"));
+        for (Path file : List.of(parquet, json)) {
+assertRefused(new Csv(file, "label"), 7, "East Total");
+assertEquals(12, rows(new Csv(file, "label").dropRows("plot", "East Total").read()));
+}
     }
 
-    @Test
-    void subtotalsWithoutANameAreNamed() throws IOException {
-        assertEquals(
-                List.of(
-                        "warning: what looks like a summary in line 8, 15 is read as an example, such as a sum of the rows"
-                                + " above it; remove it if it is none"),
-                about(csv(HEAD + EAST + ",21,210\n" + WEST + ",57,420\n")
-                        .leaveOut("plot")
-                        .read()));
-    }
+@Test void subtotalsWithoutANameAreRefused() throws IOException {
+Csv table = csv(HEAD + EAST + ",21,210\n" + WEST + ",57,420\n").leaveOut("plot");
+assertRefused(table, 8, "21");
+assertEquals(12, rows(table.dropRows("plot", "").read()));
+}
 
     @Test
     void smallNumbersThatAddUpByChanceAreExamples() throws IOException {
@@ -415,12 +386,7 @@ class SummaryRowsTest {
                 .contains("skipLines(lines)"));
     }
 
-    @Test
-    void totalsAmongTextsAreNamedButNoSentenceIs() throws IOException {
-        List<String> lines = notes(11, "sum of these,Total,c0");
-        lines.add("sum of those,Total,c1");
-        CsvTexts totals = texts(lines), sentence = texts(notes(21, "what is my total,s0,c1"));
-        assertTrue(StandardError.linesOf(totals::texts).toString().contains("summary in line 12, 23"));
-        assertEquals(List.of(), StandardError.linesOf(sentence::texts));
-    }
+@Test void noTextWithALabelIsTakenForATotal() throws IOException {
+assertEquals(23, texts(notes(21, "what is my total,s0,c1", "sum of those,Total,c1", "Total,s0,c0")).texts().train().size());
+}
 }

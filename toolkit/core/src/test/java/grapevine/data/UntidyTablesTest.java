@@ -159,23 +159,21 @@ class UntidyTablesTest {
                 3, column("part", "part", "total").skipLines(0).load().train().size());
     }
 
-    @Test
-    void aColumnThatRepeatsTheLabelIsPointedOut() throws IOException {
-        assertEquals(
-                List.of("warning: alive repeats the label; call leaveOut(\"alive\") unless new rows will have it"),
-                csv("x,alive,label\n" + rows(30, i -> i % 3 + (i % 2 == 0 ? ",no,0" : ",yes,1")))
-                        .load()
-                        .notes());
-        assertTrue(csv("cents,label\n" + rows(30, i -> i + "50," + i + ".5"))
-                .load()
-                .toString()
-                .contains("cents repeats the label"));
-        assertEquals(
-                List.of("warning: only one row has the label 1; correct it if it is a typing error"),
-                csv("x,label\n" + rows(300, i -> i % 3 + (i == 0 ? ",1" : ",0")))
-                        .load()
-                        .notes());
-    }
+@Test void aCopyOfTheLabelIsRefusedButAGoodFeatureIsNot() throws IOException {
+Csv alive = csv("x,alive,label\n" + rows(120, i -> i % 3 + (i % 2 == 0 ? ",no,0" : ",yes,1")));
+assertEquals("t.csv needs features that do not repeat the label, got alive; call leaveOut(\"alive\"), or keep(\"alive\") if new rows will have it", refusal(alive));
+assertEquals(List.of(3), alive.keep("alive").load().shape());
+assertTrue(refusal(csv("x,cents,label\n" + rows(120, i -> i % 3 + "," + i + "50," + i + ".5"))).contains("got cents; "));
+assertTrue(refusal(csv("x,label_id,label\n" + rows(30, i -> i % 3 + (i % 2 == 0 ? ",7,a" : ",9,b")))).contains("got label_id; "));
+assertEquals(List.of(3), csv("x,colour,label\n" + rows(120, i -> i % 3 + (i % 2 == 0 ? ",red,1" : ",green,0"))).load().shape());
+}
+
+@Test void aLabelInOneRowIsRefusedOnlyIfItIsNearlyAnother() throws IOException {
+for (String typo : List.of("rpie", "rip", "riipe", "rype"))
+assertTrue(refusal(csv("x,label\n" + rows(60, i -> i % 7 + "," + (i == 5 ? typo : i % 2 == 0 ? "ripe" : "green")))).startsWith("t.csv line 7 needs one spelling in label, got " + typo + " beside ripe; "));
+for (List<String> rare : List.of(List.of("type a", "type b", "type c"), List.of("class1", "class2", "class3"), List.of("stage i", "stage ii", "stage iii"), List.of("ripe", "green", "unripe")))
+assertEquals(List.of("only one row has the label " + rare.get(2)), csv("x,label\n" + rows(60, i -> i + ".5," + rare.get(i == 5 ? 2 : i % 2))).load().notes());
+}
 
     @Test
     void codesWithManyRowsEachStayClasses() throws IOException {
@@ -228,7 +226,7 @@ class UntidyTablesTest {
                 assertThrows(IllegalArgumentException.class, () -> ReadRows.of(encoding, List.of(Map.of("x", 1))))
                         .getMessage());
         assertEquals(
-                "t.csv line 2 needs a label of the training rows in label, got c; correct it, or call dropUnlabelled(true) to leave out this row",
+                "t.csv line 2 needs a label of the training rows in label, got c; call replace(\"label\", \"c\", \"...\") if it means one of these, or else asWritten(\"label\")",
                 refusal(csv.test(csv("x,soil,label\n1,clay,c\n").file())));
     }
 
@@ -251,7 +249,7 @@ class UntidyTablesTest {
 
     @Test
     void whatCannotFitIsRefusedWithItsWidestColumns() throws IOException {
-        Path wide = csv("x,town,label\n" + rows(5000, i -> i % 7 + ",t" + i % 100 + "," + i % 2))
+        Path wide = csv("x,town,label\n" + rows(5000, i -> i % 7 + ",t" + i % 100 + "x," + i % 3))
                 .file();
         assertEquals(
                 "t.csv needs 3 MB of memory for 5000 rows of 101 features, got 1 MB; the widest columns are town (100 features), x (1 feature);"

@@ -17,12 +17,14 @@ public final class OldReaders {
         return with(table, Records.with(ReaderRules.USUAL, "reader", new CsvFile(OldSplit.EQUAL_ROWS_TOGETHER)));
     }
 
-    public static Csv undeclared(Csv table) {
+    public static <S extends Source> S lenient(S source) { return with(source, OldData.UP_TO_0_8); }
+
+public static Csv undeclared(Csv table) {
         return with(table, OldData.UP_TO_0_4);
     }
 
     public static Csv totalsByName(Csv table) {
-        return with(table, Records.with(ReaderRules.USUAL, "totalsByName", true));
+        return with(table, Records.with(OldData.UP_TO_0_8, "totalsByName", true));
     }
 
     public static <S extends Source> S equalRowsTogether(S source) {

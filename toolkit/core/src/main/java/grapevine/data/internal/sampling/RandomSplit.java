@@ -107,8 +107,7 @@ public final class RandomSplit {
         double rows = records.length;
         if (!noteFew(records, notes) && squares / rows >= UNEVEN * rows / Duplicates.count(records))
             notes.accept("rows that occur up to " + Arrays.stream(sizes).max().orElseThrow()
-                    + " times are taken for copies, and stay on one side of the split; to choose other test rows, "
-                    + remedy);
+                    + " times are taken for copies, and stay on one side of the split; for other test rows, " + remedy);
     }
 
     /** Notes if most rows are copies, and tells whether they are. */

@@ -40,7 +40,9 @@ public record ColumnEncoding(
         Scaling scaling,
         @Added("false") boolean dottedMonthFirst) {
 
-    /** Tablesaw reads these words as booleans. */
+    private static final double FAR = 10; // standard deviations
+
+/** Tablesaw reads these words as booleans. */
     private static final Map<String, String> BOOLEANS = Map.of("t", "true", "y", "true", "f", "false", "n", "false");
 
     /** The position of a word that the training rows lack. */
@@ -144,10 +146,10 @@ public record ColumnEncoding(
         if (type == Type.WORDS) return positions(new WordColumn(List.of(text), format, literal));
         ParsedColumn parsed =
                 type == Type.DATE ? ParsedColumn.dates(text, format, this) : ParsedColumn.numbers(text, format, this);
-        if (type == Type.DATE)
-            new NumericColumn(type, List.of(parsed)).mixedScales().ifPresent(report::doubt);
-        else parsed.requireUnit(unit, "the training rows", report);
-        if (text.duration != null && parsed.valid > 0)
+        boolean foreign = Arrays.stream(parsed.values).anyMatch(value -> Math.abs(scaling.apply(value)) > FAR);
+if (type == Type.DATE && (foreign || parsed.times.cardinality() == parsed.valid)) new NumericColumn(type, List.of(parsed)).mixedScales().ifPresent(report::doubt);
+if (type == Type.NUMBER) parsed.requireUnit(unit, "the training rows", report);
+        if (text.duration != null && parsed.valid > 0 && !parsed.isNear(scaling))
             report.doubt(
                     name,
                     text.finding(parsed.firstBare, "the unit of the training rows") + " "

@@ -132,7 +132,7 @@ public final class ParsedColumn {
     }
 
     /** The two readings of 1,234 are a factor of 1,000 apart, so the training rows mostly tell which is meant. */
-    private boolean isNear(Scaling trained) {
+    boolean isNear(Scaling trained) {
         double usual = Math.hypot(trained.mean(), trained.deviation()),
                 size =
                         Math.sqrt(Arrays.stream(values)

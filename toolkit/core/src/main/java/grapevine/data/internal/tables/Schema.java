@@ -199,7 +199,7 @@ public final class Schema {
             report.note("left out " + name + ": " + index + "; "
                     + Cells.call(numbers.isValid() ? "keep" : "words", name) + " overrules");
             describe(c, "left out: " + index);
-        } else if (!isChosen(name) && !KeyColumns.TIME.test(name) && LabelLeaks.countsSortedRows(numbers, label))
+        } else if (!isChosen(name) && LabelLeaks.countsSortedRows(name, numbers, label))
             report.doubt(this.name + " is sorted by its labels, so it needs features that do not count its rows, got "
                     + Cells.shown(name) + "; call " + Cells.call("leaveOut", name) + ", or " + Cells.call("keep", name)
                     + " if it is a measurement");

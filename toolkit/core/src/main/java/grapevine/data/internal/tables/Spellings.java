@@ -1,5 +1,6 @@
 package grapevine.data.internal.tables;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,18 +70,19 @@ final class Spellings {
     }
 
     private static boolean isTypo(String typed, String meant) {
-        String start = StringUtils.getCommonPrefix(typed, meant);
-        String end = StringUtils.getCommonPrefix(
-                StringUtils.reverse(typed.substring(start.length())),
-                StringUtils.reverse(meant.substring(start.length())));
-        String a = typed.substring(start.length(), typed.length() - end.length()),
-                b = meant.substring(start.length(), meant.length() - end.length());
-        // Names such as type a and classB count up in their last letter.
-        boolean counts = end.isEmpty() && a.length() == b.length() && a.length() == 1;
+        int same = Arrays.mismatch(typed.toCharArray(), meant.toCharArray());
+if (same < 0) return false;
+String start = typed.substring(0, same), a = typed.substring(same), b = meant.substring(same);
+boolean last = a.length() == 1 && b.length() == 1; // names such as type a and classB count up in their last letter
+while (!a.isEmpty() && b.endsWith(a.substring(a.length() - 1))) {
+a = a.substring(0, a.length() - 1);
+b = b.substring(0, b.length() - 1);
+}
+        
         return meant.length() >= MIN_LETTERS
-                && !counts
+                && !last
                 && !start.matches(".*[ _-][ivx]*")
                 && (a + b).matches("\\p{L}+")
-                && (Math.max(a.length(), b.length()) == 1 || (a.length() == 2 && a.equals(StringUtils.reverse(b))));
+                && (Math.max(a.length(), b.length()) == 1 || (a.length() == 2 && a.equals(new StringBuilder(b).reverse().toString())));
     }
 }

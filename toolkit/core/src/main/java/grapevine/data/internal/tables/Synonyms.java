@@ -1,5 +1,6 @@
 package grapevine.data.internal.tables;
 
+import java.util.stream.Stream;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Set;
@@ -38,6 +39,11 @@ final class Synonyms {
         if (letters(a).length() >= MIN_RESPELLED && letters(a).equals(letters(b))) return true;
         return abbreviates(a, b) || abbreviates(b, a);
     }
+
+/** Whether these are two answers such as yes and no, or 1 and 0. */
+static boolean areYesAndNo(List<String> words) {
+return words.size() == 2 && Stream.of("true", "false").allMatch(answer -> words.stream().anyMatch(word -> areAlike(word, answer)));
+}
 
     private static String letters(String word) {
         return Normalizer.normalize(word, Normalizer.Form.NFD).replaceAll("[\\p{M} _.-]", "");

@@ -81,7 +81,7 @@ public record TrainingRange(double low, double high) {
                 .filter(one -> apart
                         || (distance.applyAsDouble(one) <= 1
                                 && agree(one.apply(mean), column.scaling().mean())))
-                .min(Comparator.comparingDouble(distance));
+                .min(Comparator.comparing((UnitConversion one) -> !one.isPowerOfTen()).thenComparingDouble(distance));
     }
 
     /** Whether two means differ by less than a third. */

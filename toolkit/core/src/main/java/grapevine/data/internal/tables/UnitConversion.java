@@ -45,12 +45,15 @@ record UnitConversion(double factor, double offset, Pattern names) {
 
     /** Those that may apply to a column with this name. */
     static Stream<UnitConversion> suiting(String column) {
-        return CONVERSIONS.stream()
+        if (column.matches("(?i)time|year|month|week|day|hour|step")) return Stream.empty(); // other rows have other times
+return CONVERSIONS.stream()
                 .filter(conversion ->
                         conversion.names.matcher(column.replace('_', ' ')).find());
     }
 
-    double apply(double value) {
+    boolean isPowerOfTen() { return names.pattern().equals("(?i)"); }
+
+double apply(double value) {
         return factor * value + offset;
     }
 

@@ -1,5 +1,7 @@
 package grapevine.data.internal.tables.loading;
 
+import java.util.HashMap;
+import java.util.Map;
 import grapevine.core.Records;
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.ColumnEncoding;
@@ -173,10 +175,9 @@ final class ExampleRows {
         } else if (time != null && time.isSeries(label, sites)) {
             report.note("tests on the latest rows by " + Cells.listed(time.names())
                     + ", since neighbours in time have similar labels; holdOutRandom(true) overrules");
-            blocks = BlockSplit.latest(name, time.ranks(), sites);
-            train = blocks.train;
-            test = blocks.test;
-            requireFair(time.call(), label, sites);
+            blocks = latest(label, sites);
+train = blocks.train;
+test = blocks.test;
         } else if (choices.equals(RowChoices.NONE)) {
             RowSplit split = new RowSplit(name, features, sites, options.seed());
             List<int[]> parts = rules.split() != null
@@ -187,11 +188,9 @@ final class ExampleRows {
         } else if (grouped && !choices.hasWindows()) {
             int[] records =
                     new RowSplit(name, features, sites, options.seed()).records(texts ? null : label, List.of());
-            blocks = BlockSplit.groups(
-                    name, choices.groups(), GroupColumn.joined(ids.get(0), records), sites, options.seed());
-            train = blocks.train;
+            blocks = groups(records, label, sites); train = blocks.train;
             test = blocks.test;
-            requireFair(Cells.call("holdOutGroups", choices.groups()), label, sites);
+            
         } else {
             blocks = choices.groups() != null
                     ? BlockSplit.groups(name, choices.groups(), ids.get(0), sites, options.seed())
@@ -241,23 +240,28 @@ final class ExampleRows {
         return Arrays.stream(found).allMatch(client -> client >= 0) ? found : new double[0];
     }
 
-    /** Refuses a split that no option has asked for, if a site cannot train or many test rows have a class of their own. */
-    private void requireFair(String call, TypedColumn label, int[] sites) {
-        int[] untrained = untrained(label);
-        boolean idleSite = IntStream.of(train).map(row -> sites[row]).distinct().count()
-                < IntStream.of(sites).distinct().count();
-        boolean confounded = time != null
-                && label.isSorted()
-                && Arrays.stream(label.at(test)).distinct().count() == 1;
-        if (idleSite || confounded || 4 * untrained.length > test.length)
-            report.doubt(name
-                    + " needs a choice of its test rows, since random ones would have close relatives among the training rows, and others would "
-                    + (idleSite ? "leave a site without training rows" : "have other classes than these") + "; call "
-                    + call + " or holdOutRandom(true)");
-    }
+/** The latest rows of each site; those of each class there if the classes took turns, or some came late. */
+private BlockSplit latest(TypedColumn label, int[] sites) {
+BlockSplit blocks = BlockSplit.latest(name, time.ranks(), sites);
+if (!label.isSorted() && isFair(blocks, label)) return blocks;
+Map<List<Integer>, Integer> strata = new HashMap<>();
+return BlockSplit.latest(name, time.ranks(), IntStream.range(0, rows).map(row -> strata.computeIfAbsent(List.of(sites[row], (int) label.values[row]), first -> strata.size())).toArray());
+}
+
+/** Whole groups, joined where they share a record. If that leaves a site or many test rows' classes untrained, the user has to choose. */
+private BlockSplit groups(int[] records, TypedColumn label, int[] sites) {
+BlockSplit blocks = BlockSplit.groups(name, choices.groups(), GroupColumn.joined(ids.get(0), records), sites, options.seed());
+boolean idleSite = IntStream.of(blocks.train).map(row -> sites[row]).distinct().count() < IntStream.of(sites).distinct().count();
+if (idleSite || !isFair(blocks, label))
+report.doubt(name + " needs a choice of its test rows, since holding out some values of " + Cells.shown(choices.groups()) + " leaves " + (idleSite ? "a site" : "their classes")
+ + " without training rows; call " + Cells.call("holdOutGroups", choices.groups()) + " to test on new ones all the same, or else holdOutRandom(true)");
+return blocks;
+}
+
+private static boolean isFair(BlockSplit blocks, TypedColumn label) { return 4 * untrained(blocks.train, blocks.test, label).length <= blocks.test.length; }
 
     /** The test rows whose class no training row has. */
-    private int[] untrained(TypedColumn label) {
+    private static int[] untrained(int[] train, int[] test, TypedColumn label) {
         if (label == null || !label.isWords()) return new int[0];
         BitSet trained = new BitSet();
         for (int row : train) trained.set((int) label.values[row]);
@@ -267,7 +271,7 @@ final class ExampleRows {
     }
 
     private void noteUntrainedClasses(TypedColumn label) {
-        List<String> unseen = Arrays.stream(label.at(untrained(label)))
+        List<String> unseen = Arrays.stream(label.at(untrained(train, test, label)))
                 .distinct()
                 .sorted()
                 .mapToObj(one -> label.encoding.words().get((int) one))

@@ -49,8 +49,9 @@ public final class NewRows {
         String name = table.name();
         CellFormat format = reader.format;
         reader.correct(table, report);
-        float[] rows = encoding.features(table, format, reader.ranges, report);
         if (search != null) dependences = search.afterCorrections();
+// Such a dependence is the cause of any odd numbers, and the caller names it.
+float[] rows = encoding.features(table, format, dependences.stream().anyMatch(RowDependence::unusual) ? Map.of() : reader.ranges, report);
         RowChoices windows = encoding.windows();
         if (windows == null) {
             features = rows;

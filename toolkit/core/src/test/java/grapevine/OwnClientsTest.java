@@ -18,12 +18,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The note on a user's source whose data name their clients, while the source chooses no partition. */
-class IgnoredClientsTest {
+/** A user's source whose data name their clients keeps them, unless somebody chooses a partition. */
+class OwnClientsTest {
     private static final Experiment TWO = Experiment.complete(2).model("softmax");
-    private static final List<String> NOTE =
-            List.of("letters names 2 clients, but its examples are split at random. To keep these clients, let the"
-                    + " method partition() of Letters return new ByClient(); new Iid() there ends this note.");
 
     record Letters(boolean named) implements TextSource {
         @Override
@@ -70,50 +67,20 @@ class IgnoredClientsTest {
 
     record Decided(Source source, Partition partition) implements Sites {}
 
-    @Test
-    void theNoteNamesTheSourceThatAddsTheClientsAndEndsIfThatOneChooses() {
-        for (Source plain : List.of(new Digits(40, 20, 0), new Unnamed())) {
-            Source undecided = new Standardised(new Undecided(plain));
-            List<String> said = notes(() -> TWO.data(undecided).run(1).close());
-            assertEquals(1, said.size());
-            assertTrue(said.get(0).contains("partition() of Undecided "), said.get(0));
-            Source decided = new Standardised(new Decided(plain, new Iid()));
-            assertEquals(List.of(), notes(() -> TWO.data(decided).run(1).close()));
-        }
-    }
 
-    @Test
-    void aRunSaysItOnceAndASweepToo() {
-        Experiment letters = TWO.data(new Letters(true));
-        assertEquals(NOTE, notes(() -> letters.run(1).run(1).close()));
-        assertEquals(NOTE, notes(() -> Sweep.of(letters)
-                .algorithm("SGD", e -> e.gossipSgd())
-                .algorithm("Adam", e -> e.klAdam())
-                .run(1)));
-    }
+private static List<List<Integer>> shares(Experiment experiment) {
+return experiment.partition().stream().map(rows -> IntStream.of(rows).sorted().boxed().toList()).toList();
+}
 
-    @Test
-    void aSourceMadeFromItSaysItToo() {
-        Source standardised = new Standardised(new Letters(true));
-        assertEquals(NOTE, notes(() -> TWO.data(standardised).run(1).close()));
-    }
+@Test void namedClientsStayClientsAlsoInASourceThatIsMadeOfThem() {
+for (Source source : List.of(new Letters(true), new Standardised(new Letters(true))))
+assertEquals(List.of(List.of(0, 1, 2, 3), List.of(4, 5, 6, 7)), shares(TWO.data(source)));
+assertEquals(List.of(List.of(0, 2, 4, 6), List.of(1, 3, 5, 7)), shares(TWO.data(new Standardised(new Undecided(new Unnamed())))));
+}
 
-    @Test
-    void nothingIsSaidIfSomebodyHasChosenOrNoClientIsNamed() {
-        Experiment letters = TWO.data(new Letters(true));
-        for (Experiment quiet : List.of(
-                TWO.data(new Letters(false)),
-                TWO.data(new Chosen(new ByClient())),
-                TWO.data(new Chosen(new Iid())),
-                letters.partition(new ByClient()),
-                letters.dirichlet(1),
-                letters.centralized()))
-            assertEquals(List.of(), notes(() -> quiet.run(1).close()));
-    }
-
-    private static List<String> notes(Runnable action) {
-        return linesOf(action).stream()
-                .filter(line -> line.contains("split at random"))
-                .toList();
-    }
+@Test void aChosenPartitionStands() {
+List<List<Integer>> random = shares(TWO.data(new Letters(false)));
+for (Experiment same : List.of(TWO.data(new Chosen(new Iid())), TWO.data(new Letters(true)).partition(new Iid()), TWO.partition(new Iid()).data(new Letters(true)), TWO.data(new Decided(new Unnamed(), new Iid()))))
+assertEquals(random, shares(same));
+}
 }
