@@ -77,7 +77,7 @@ class HouseTest {
                         "grapevine.core..",
                         "com.fasterxml.jackson.core..",
                         "org.dhatim.fastexcel..",
-"org.jgrapht.alg.util..",
+                        "org.jgrapht.alg.util..",
                         "com.google.gson..",
                         "it.unimi.dsi.fastutil..",
                         "tech.tablesaw..",

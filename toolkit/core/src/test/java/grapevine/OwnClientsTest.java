@@ -1,13 +1,9 @@
 package grapevine;
 
-import static grapevine.fixtures.StandardError.linesOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import grapevine.data.ByClient;
 import grapevine.data.Dataset;
 import grapevine.data.Derived;
-import grapevine.data.Digits;
 import grapevine.data.Iid;
 import grapevine.data.Partition;
 import grapevine.data.Source;
@@ -67,20 +63,28 @@ class OwnClientsTest {
 
     record Decided(Source source, Partition partition) implements Sites {}
 
+    private static List<List<Integer>> shares(Experiment experiment) {
+        return experiment.partition().stream()
+                .map(rows -> IntStream.of(rows).sorted().boxed().toList())
+                .toList();
+    }
 
-private static List<List<Integer>> shares(Experiment experiment) {
-return experiment.partition().stream().map(rows -> IntStream.of(rows).sorted().boxed().toList()).toList();
-}
+    @Test
+    void namedClientsStayClientsAlsoInASourceThatIsMadeOfThem() {
+        for (Source source : List.of(new Letters(true), new Standardised(new Letters(true))))
+            assertEquals(List.of(List.of(0, 1, 2, 3), List.of(4, 5, 6, 7)), shares(TWO.data(source)));
+        assertEquals(
+                List.of(List.of(0, 2, 4, 6), List.of(1, 3, 5, 7)),
+                shares(TWO.data(new Standardised(new Undecided(new Unnamed())))));
+    }
 
-@Test void namedClientsStayClientsAlsoInASourceThatIsMadeOfThem() {
-for (Source source : List.of(new Letters(true), new Standardised(new Letters(true))))
-assertEquals(List.of(List.of(0, 1, 2, 3), List.of(4, 5, 6, 7)), shares(TWO.data(source)));
-assertEquals(List.of(List.of(0, 2, 4, 6), List.of(1, 3, 5, 7)), shares(TWO.data(new Standardised(new Undecided(new Unnamed())))));
-}
-
-@Test void aChosenPartitionStands() {
-List<List<Integer>> random = shares(TWO.data(new Letters(false)));
-for (Experiment same : List.of(TWO.data(new Chosen(new Iid())), TWO.data(new Letters(true)).partition(new Iid()), TWO.partition(new Iid()).data(new Letters(true)), TWO.data(new Decided(new Unnamed(), new Iid()))))
-assertEquals(random, shares(same));
-}
+    @Test
+    void aChosenPartitionStands() {
+        List<List<Integer>> random = shares(TWO.data(new Letters(false)));
+        for (Experiment same : List.of(
+                TWO.data(new Chosen(new Iid())),
+                TWO.data(new Letters(true)).partition(new Iid()),
+                TWO.partition(new Iid()).data(new Letters(true)),
+                TWO.data(new Decided(new Unnamed(), new Iid())))) assertEquals(random, shares(same));
+    }
 }

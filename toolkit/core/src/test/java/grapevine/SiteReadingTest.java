@@ -88,8 +88,8 @@ class SiteReadingTest {
         assertRefused("the decimal mark of x", planOf(study(sample(points).rescale("x", 2)), folder), odd);
         assertRefused(
                 "the decimal mark of x", planOf(study(new Csv(write(folder, rows(",", points)), "x")), folder), odd);
-        assertCovered(
-                planOf(Experiment.complete(2).data(sample(points)), folder), with(rows(";", points), 9, "1,5;30;ill"));
+        PeerSetup plain = planOf(Experiment.complete(2).data(sample(points)), folder);
+assertTrue(assertThrows(IllegalArgumentException.class, () -> plain.atSite(0, SIZES, odd, null, null, false, ReaderRules.USUAL)).getMessage().contains("rescale(\"x\", 0.001) on the plan's table"));
     }
 
     @Test

@@ -259,7 +259,7 @@ class SiteScoresTest {
     /** From the file to the scores. The site of three rows gives no fifth, and the others' mean is taken by hand. */
     @Test
     @Tag("slow")
-    void aTinySiteIsNamedOnceAndLeftOutOfRunsSweepsAndCharts(@TempDir Path folder) throws IOException {
+    void aTinySiteIsNamedByEachRunOrSweepAndLeftOutOfRunsSweepsAndCharts(@TempDir Path folder) throws IOException {
         Random random = new Random(0);
         List<String> rows = new ArrayList<>(List.of("site,dose,outcome"));
         for (String site : List.of("east", "north", "tiny", "west"))
@@ -297,7 +297,7 @@ class SiteScoresTest {
                 assertFalse(run.chart("ownAccuracy").json().contains("null"));
             }
         });
-        assertEquals(1, notes.lines().filter(line -> line.contains(named)).count(), notes);
+        assertEquals(2, notes.lines().filter(line -> line.contains(named)).count(), notes);
     }
 
     @Test

@@ -230,7 +230,9 @@ class DeclaredTypesTest {
         assertTrue(refusal(file("t.csv", "day,label\n2024-01-01,a\n18:30,b\n2024-01-03,a\n"))
                 .startsWith("t.csv line 3 needs a date like"));
         Path mixed = folder.resolve("t.csv");
-        assertTrue(refusal(file("dates.csv", "day,label\n2024-01-01,a\n2024-01-02,b\n").test(mixed)).startsWith("t.csv line 3 needs a date like"));
+        assertTrue(refusal(file("dates.csv", "day,label\n2024-01-01,a\n2024-01-02,b\n")
+                        .test(mixed))
+                .startsWith("t.csv line 3 needs a date like"));
     }
 
     @Test

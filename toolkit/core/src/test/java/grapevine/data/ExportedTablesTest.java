@@ -1,19 +1,16 @@
 package grapevine.data;
 
-import grapevine.fixtures.StandardError;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static grapevine.data.CsvCasesTest.refusal;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.data.internal.tables.TableEncoding;
 import grapevine.data.internal.tables.loading.ReadRows;
-import java.io.ByteArrayOutputStream;
+import grapevine.fixtures.StandardError;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -64,14 +61,17 @@ class ExportedTablesTest {
             assertSameFeatures(csv(table), csv(table + name + ",10,9.75\n"));
     }
 
-@Test void aLastRowOfSumsWithoutATitleIsRefused() throws IOException {
-String table = "a,label\n" + rows(i -> i + ".5," + i + ".25");
-Csv summed = csv(table + "200,195\n");
-assertTold("line 22 needs a value in a, got 200, which is the sum of the rows above; call dropRows(\"a\", \"200\") if the row is a total, or else asWritten(\"a\")", refusal(summed));
-assertSameFeatures(csv(table), summed.dropRows("a", "200"));
-assertEquals(17, summed.asWritten("a", "label").load().train().size());
-assertEquals(17, csv(table + "300,295\n").load().train().size());
-}
+    @Test
+    void aLastRowOfSumsWithoutATitleIsRefused() throws IOException {
+        String table = "a,label\n" + rows(i -> i + ".5," + i + ".25");
+        Csv summed = csv(table + "200,195\n");
+        assertTold(
+                "line 22 needs a value in a, got 200, which is the sum of the rows above; call dropRows(\"a\", \"200\") if the row is a total, or else asWritten(\"a\")",
+                refusal(summed));
+        assertSameFeatures(csv(table), summed.dropRows("a", "200"));
+        assertEquals(17, summed.asWritten("a", "label").load().train().size());
+        assertEquals(17, csv(table + "300,295\n").load().train().size());
+    }
 
     @Test
     void theHeaderOfSavetxtIsFoundBehindItsCommentSign() throws IOException {
@@ -139,36 +139,44 @@ assertEquals(17, csv(table + "300,295\n").load().train().size());
         assertTold("only 20 of 200 rows differ", copied.load().notes());
     }
 
-@Test void anEmptyRowBetweenRowsToPredictIsARow() throws IOException {
-Csv trained = csv("a,b,label\n" + rows(i -> i + ".5,1," + i % 2));
-TableEncoding encoding = trained.load().metadata().encoding();
-assertEquals(4, ReadRows.of(encoding, csv("a,b\n1,2\n\n3,4\n,\n\n").file()).features.length);
-for (String gap : List.of("a,b\n1,2\n,\n3,4\n", "a,b,label\n1,2,0\n,,\n3,4,1\n")) {
-Path file = csv(gap).file();
-assertTold("line 3 needs a value in a, got none", assertThrows(IllegalArgumentException.class, () -> ReadRows.of(encoding, file)).getMessage());
-assertEquals(6, ReadRows.of(trained.fillMissing(true).load().metadata().encoding(), file).features.length);
-}
-}
+    @Test
+    void anEmptyRowBetweenRowsToPredictIsARow() throws IOException {
+        Csv trained = csv("a,b,label\n" + rows(i -> i + ".5,1," + i % 2));
+        TableEncoding encoding = trained.load().metadata().encoding();
+        assertEquals(4, ReadRows.of(encoding, csv("a,b\n1,2\n\n3,4\n,\n\n").file()).features.length);
+        for (String gap : List.of("a,b\n1,2\n,\n3,4\n", "a,b,label\n1,2,0\n,,\n3,4,1\n")) {
+            Path file = csv(gap).file();
+            assertTold(
+                    "line 3 needs a value in a, got none",
+                    assertThrows(IllegalArgumentException.class, () -> ReadRows.of(encoding, file))
+                            .getMessage());
+            assertEquals(
+                    6, ReadRows.of(trained.fillMissing(true).load().metadata().encoding(), file).features.length);
+        }
+    }
 
-@Test void whatTheReaderDidIsNotedAndNotPrinted() throws IOException {
-Csv table = csv("a;b;label\n" + rows(i -> i + ",5;" + i % 3 + ";" + i % 2));
-assertEquals(List.of(), StandardError.linesOf(table::load));
-assertTold("split at", table.load().notes());
-assertFalse(table.load().toString().contains("split at"));
-}
+    @Test
+    void whatTheReaderDidIsNotedAndNotPrinted() throws IOException {
+        Csv table = csv("a;b;label\n" + rows(i -> i + ",5;" + i % 3 + ";" + i % 2));
+        assertEquals(List.of(), StandardError.linesOf(table::load));
+        assertTold("split at", table.load().notes());
+        assertFalse(table.load().toString().contains("split at"));
+    }
 
     private String notes(String header, IntFunction<String> row) throws IOException {
         return csv(header + "\n" + rows(row)).load().notes().toString();
     }
 
-@Test void aCounterInATableThatIsSortedByClassIsRefused() throws IOException {
-IntFunction<String> sorted = i -> (2000 - 3 * i) + "," + i + ".5," + i / 10;
-Csv counted = csv("Sample,a,label\n" + rows(sorted));
-assertTold("got Sample; call leaveOut(\"Sample\"), or keep(\"Sample\") if it is a measurement", refusal(counted));
-assertEquals(List.of(2), counted.keep("Sample").load().shape());
-assertEquals("[]", notes("weight,a,label", sorted));
-assertEquals("[]", notes("Sample,a,label", i -> (501 + i) + "," + i + ".5," + i % 2));
-}
+    @Test
+    void aCounterInATableThatIsSortedByClassIsRefused() throws IOException {
+        IntFunction<String> sorted = i -> (2000 - 3 * i) + "," + i + ".5," + i / 10;
+        Csv counted = csv("Sample,a,label\n" + rows(sorted));
+        assertTold(
+                "got Sample; call leaveOut(\"Sample\"), or keep(\"Sample\") if it is a measurement", refusal(counted));
+        assertEquals(List.of(2), counted.keep("Sample").load().shape());
+        assertEquals("[]", notes("weight,a,label", sorted));
+        assertEquals("[]", notes("Sample,a,label", i -> (501 + i) + "," + i + ".5," + i % 2));
+    }
 
     @Test
     void anIdIsLeftOutUnderANameWithoutSeparator() throws IOException {
@@ -183,15 +191,23 @@ assertEquals("[]", notes("Sample,a,label", i -> (501 + i) + "," + i + ".5," + i 
         for (List<String> labels : List.of(
                 List.of("yes", "Y", "no"),
                 List.of("not ripe", "not_ripe", "ripe"),
-                List.of("Sea-bass", "seabass", "cod")))
-            {
-Csv table = csv("a,label\n" + rows(i -> i + ".5," + labels.get(i % 3)));
-assertTold("line 3 needs one spelling in label, got " + labels.get(1) + " beside " + labels.get(0), refusal(table));
-assertEquals(2, table.replace("label", labels.get(1), labels.get(0)).load().classes().size());
-assertEquals(3, table.asWritten("label").load().classes().size());
-}
+                List.of("Sea-bass", "seabass", "cod"))) {
+            Csv table = csv("a,label\n" + rows(i -> i + ".5," + labels.get(i % 3)));
+            assertTold(
+                    "line 3 needs one spelling in label, got " + labels.get(1) + " beside " + labels.get(0),
+                    refusal(table));
+            assertEquals(
+                    2,
+                    table.replace("label", labels.get(1), labels.get(0))
+                            .load()
+                            .classes()
+                            .size());
+            assertEquals(3, table.asWritten("label").load().classes().size());
+        }
         for (List<String> labels : List.of(
-                List.of("A", "AB", "B"), List.of("V", "VIII", "X"), List.of("S", "M", "Medium rare"),
+                List.of("A", "AB", "B"),
+                List.of("V", "VIII", "X"),
+                List.of("S", "M", "Medium rare"),
                 List.of("A", "A-", "A+"),
                 List.of("1-2", "12", "-12"),
                 List.of("<=50K", ">50K", "?K")))
@@ -202,10 +218,15 @@ assertEquals(3, table.asWritten("label").load().classes().size());
     void ninesFarFromAllOtherNumbersAreRefused() throws IOException {
         for (String mark : List.of("-999", "9999", "-999.9")) {
             Csv table = csv("a,b,label\n" + rows(i -> (i % 7 == 3 ? mark : i + ".5") + "," + i + ".25," + i % 2));
-            assertTold("call missingIn(\"a\", \"" + mark + "\").fillMissing(true) if it marks a gap, or else asWritten(\"a\")", refusal(table));
+            assertTold(
+                    "call missingIn(\"a\", \"" + mark
+                            + "\").fillMissing(true) if it marks a gap, or else asWritten(\"a\")",
+                    refusal(table));
             assertEquals(List.of(), table.missing(mark).fillMissing(true).load().notes());
         }
-        assertTold("missingIn(\"label\", \"-99\").dropUnlabelled(true)", refusal(csv("a,label\n" + rows(i -> i + ".5," + (i == 3 ? "-99" : i + ".25")))));
+        assertTold(
+                "missingIn(\"label\", \"-99\").dropUnlabelled(true)",
+                refusal(csv("a,label\n" + rows(i -> i + ".5," + (i == 3 ? "-99" : i + ".25")))));
         assertEquals("[]", notes("price,label", i -> (i == 3 ? "999" : 40 * i + ".5") + "," + i % 2));
     }
 
@@ -214,8 +235,10 @@ assertEquals(3, table.asWritten("label").load().classes().size());
         List<String> codes = List.of("10115", "01067", "80331");
         Csv table = csv("zip,a,label\n" + rows(i -> codes.get(i % 3) + "," + i + ".5," + i % 2));
         assertSameFeatures(table.words("zip"), table);
-assertEquals(List.of(2), table.asWritten("zip").load().shape());
-assertTold("line 2 needs a quantity in zip, got 0100, which looks like a code", refusal(csv("zip,a,label\n" + rows(i -> "0" + (100 + 7 * i) + "," + i + ".5," + i % 2))));
+        assertEquals(List.of(2), table.asWritten("zip").load().shape());
+        assertTold(
+                "line 2 needs a quantity in zip, got 0100, which looks like a code",
+                refusal(csv("zip,a,label\n" + rows(i -> "0" + (100 + 7 * i) + "," + i + ".5," + i % 2))));
         assertEquals(List.of(), table.words("zip").load().notes());
         assertEquals("[]", notes("month,a,label", i -> "0" + i % 9 + "," + i + ".5," + i % 2));
     }
@@ -227,5 +250,4 @@ assertTold("line 2 needs a quantity in zip, got 0100, which looks like a code", 
         assertSameFeatures(plain, csv("| a | label |\n|---:|:---|\n" + rows));
         assertSameFeatures(plain, csv(" a | label\n---+------\n" + rows(i -> i + ".5 | " + i % 2) + "(20 rows)\n"));
     }
-
 }

@@ -1,10 +1,8 @@
 package grapevine.data;
 
-import grapevine.internal.migration.OldReaders;
 import static grapevine.data.CsvCasesTest.refusal;
 import static grapevine.data.SiteTablesTest.csv;
 import static grapevine.data.SiteTablesTest.file;
-import static grapevine.data.SiteTablesTest.warnings;
 import static grapevine.data.SiteTablesTest.write;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -14,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import grapevine.Experiment;
 import grapevine.Run;
 import grapevine.inference.TrainedModel;
+import grapevine.internal.migration.OldReaders;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -45,15 +44,24 @@ class HonestSplitTest {
         return Arrays.stream(values).boxed().collect(Collectors.toSet());
     }
 
-@Test void sortedTimesAndRepeatingIdsDecideTheTestRowsEvenIfLeftOut() {
-Csv hourly = new Csv(file("hourly.csv"), "level"), trees = new Csv(file("repeated-trees.csv"), "crop");
-assertEquals(hourly.holdOutLatest("time").keep("time").load().checksum(), hourly.load().checksum());
-assertEquals(hourly.holdOutLatest("time").load().checksum(), hourly.leaveOut("time").load().checksum());
-for (Csv same : List.of(trees, trees.leaveOut("tree_id"), trees.select("girth", "rain")))
-assertEquals(trees.holdOutGroups("tree_id").load().checksum(), same.load().checksum());
-for (Csv table : List.of(hourly, trees))
-assertEquals(OldReaders.lenient(table).load().checksum(), table.holdOutRandom(true).load().checksum());
-}
+    @Test
+    void sortedTimesAndRepeatingIdsDecideTheTestRowsEvenIfLeftOut() {
+        Csv hourly = new Csv(file("hourly.csv"), "level"), trees = new Csv(file("repeated-trees.csv"), "crop");
+        assertEquals(
+                hourly.holdOutLatest("time").keep("time").load().checksum(),
+                hourly.load().checksum());
+        assertEquals(
+                hourly.holdOutLatest("time").load().checksum(),
+                hourly.leaveOut("time").load().checksum());
+        for (Csv same : List.of(trees, trees.leaveOut("tree_id"), trees.select("girth", "rain")))
+            assertEquals(
+                    trees.holdOutGroups("tree_id").load().checksum(),
+                    same.load().checksum());
+        for (Csv table : List.of(hourly, trees))
+            assertEquals(
+                    OldReaders.lenient(table).load().checksum(),
+                    table.holdOutRandom(true).load().checksum());
+    }
 
     @Test
     void severalSeriesAreKeptApartOrRefused() throws IOException {
@@ -65,12 +73,19 @@ assertEquals(OldReaders.lenient(table).load().checksum(), table.holdOutRandom(tr
                         i -> "p" + i / 8 + "," + i % 8 + "," + i * 37 % 41 + "," + i / 8 % 2),
                 "label");
         assertEquals(pigs.holdOutGroups("pig").load().checksum(), pigs.load().checksum());
-assertEquals(pigs.window(new Window(3).per("pig")).load().checksum(), pigs.window(new Window(3)).load().checksum());
+        assertEquals(
+                pigs.window(new Window(3).per("pig")).load().checksum(),
+                pigs.window(new Window(3)).load().checksum());
         Csv runs = new Csv(
                 write(folder.resolve("runs.csv"), "time,x,label", 60, i -> i % 12 + "," + i * 37 % 41 + "," + i / 25),
                 "label");
-        assertTrue(refusal(runs.window(new Window(2))).startsWith("runs.csv line 14 needs a later time than the row before"));
-assertTrue(runs.window(new Window(2)).asWritten("time").load().notes().contains("only test rows have the label 2, so they count as errors"));
+        assertTrue(refusal(runs.window(new Window(2)))
+                .startsWith("runs.csv line 14 needs a later time than the row before"));
+        assertTrue(runs.window(new Window(2))
+                .asWritten("time")
+                .load()
+                .notes()
+                .contains("only test rows have the label 2, so they count as errors"));
     }
 
     @Test
@@ -81,7 +96,9 @@ assertTrue(runs.window(new Window(2)).asWritten("time").load().notes().contains(
                 90,
                 i -> 1 + i % 30 + "," + (1 + i / 30) + "," + i / 7 % 2);
         Csv days = new Csv(file, "label");
-assertEquals(days.holdOutLatest("Month", "Day").keep("Month", "Day").load().checksum(), days.load().checksum());
+        assertEquals(
+                days.holdOutLatest("Month", "Day").keep("Month", "Day").load().checksum(),
+                days.load().checksum());
     }
 
     @Test

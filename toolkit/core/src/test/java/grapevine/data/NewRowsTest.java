@@ -2,7 +2,6 @@ package grapevine.data;
 
 import static grapevine.data.SiteTablesTest.csv;
 import static grapevine.data.SiteTablesTest.file;
-import static grapevine.data.SiteTablesTest.warnings;
 import static grapevine.data.SiteTablesTest.write;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -41,30 +40,49 @@ class NewRowsTest {
         return String.join("\n", StandardError.linesOf(action));
     }
 
-@Test void inputsInAnotherUnitAreRefusedAndOthersFarOutsideAreShown() throws IOException {
-TrainedModel model = trained(csv("predict/train.csv"));
-double[][] expected = model.predict(file("predict/reference.csv")).probabilities();
-Csv grams = new Csv(file("predict/grams.csv"));
-assertEquals("grams.csv line 2 needs a number like those of the training rows, 1.25 to 8.85, in mass, got 3125; call predict(new Csv(file).rescale(\"mass\", 0.001)) if the unit differs, or else predict(new Csv(file).asWritten(\"mass\"))",
- assertThrows(IllegalArgumentException.class, () -> model.predict(grams.file())).getMessage());
-assertArrayEquals(expected, model.predict(grams.rescale("mass", 0.001)).probabilities());
-assertTrue(model.predict(grams.asWritten("mass")).toString().endsWith("mass is 1.25 to 8.85 in the training data, but here 2 of 2 values lie outside, as far as 3125"));
-var shares = tech.tablesaw.api.Table.read().csv(file("predict/reference.csv").toFile());
-assertTrue(assertThrows(IllegalArgumentException.class, () -> model.predict(shares)).getMessage().contains("predict(new TableSource(table).rescale(\"share\", 100)) if 0.4 means 40%"));
-assertArrayEquals(expected, model.predict(new TableSource(shares).rescale("share", 100)).probabilities());
-assertArrayEquals(expected, model.predict(new Csv(file("predict/reference.csv")).table()).probabilities());
-TrainedModel numbers = trained(new Showers(40, 20, 1));
-double[] far = new double[new Showers(40, 20, 1).load().train().width()];
-far[0] = 1e4;
-assertEquals("", printed(() -> numbers.predict(far)).strip());
-assertTrue(numbers.predict(far).notes().get(0).startsWith("a feature is "));
-}
+    @Test
+    void inputsInAnotherUnitAreRefusedAndOthersFarOutsideAreShown() throws IOException {
+        TrainedModel model = trained(csv("predict/train.csv"));
+        double[][] expected = model.predict(file("predict/reference.csv")).probabilities();
+        Csv grams = new Csv(file("predict/grams.csv"));
+        assertEquals(
+                "grams.csv line 2 needs a number like those of the training rows, 1.25 to 8.85, in mass, got 3125; call predict(new Csv(file).rescale(\"mass\", 0.001)) if the unit differs, or else predict(new Csv(file).asWritten(\"mass\"))",
+                assertThrows(IllegalArgumentException.class, () -> model.predict(grams.file()))
+                        .getMessage());
+        assertArrayEquals(expected, model.predict(grams.rescale("mass", 0.001)).probabilities());
+        assertTrue(
+                model.predict(grams.asWritten("mass"))
+                        .toString()
+                        .endsWith(
+                                "mass is 1.25 to 8.85 in the training data, but here 2 of 2 values lie outside, as far as 3125"));
+        var shares =
+                tech.tablesaw.api.Table.read().csv(file("predict/reference.csv").toFile());
+        assertTrue(assertThrows(IllegalArgumentException.class, () -> model.predict(shares))
+                .getMessage()
+                .contains("predict(new TableSource(table).rescale(\"share\", 100)) if 0.4 means 40%"));
+        assertArrayEquals(
+                expected,
+                model.predict(new TableSource(shares).rescale("share", 100)).probabilities());
+        assertArrayEquals(
+                expected,
+                model.predict(new Csv(file("predict/reference.csv")).table()).probabilities());
+        TrainedModel numbers = trained(new Showers(40, 20, 1));
+        double[] far = new double[new Showers(40, 20, 1).load().train().width()];
+        far[0] = 1e4;
+        assertEquals("", printed(() -> numbers.predict(far)).strip());
+        assertTrue(numbers.predict(far).notes().get(0).startsWith("a feature is "));
+    }
 
     @Test
     void aTestFileFromOtherDaysIsNoted() throws IOException {
         Path train = write(folder.resolve("a.csv"), "day,label", 20, i -> "2024-03-" + (10 + i) + "," + i % 2);
         Path test = write(folder.resolve("b.csv"), "day,label", 10, i -> "2024-02-" + (19 + i) + "," + i % 2);
-        assertTrue(new Csv(train, "label").test(test).load().notes().toString().contains("b.csv: day is 2024-03-10 to 2024-03-29 in the training data"));
+        assertTrue(new Csv(train, "label")
+                .test(test)
+                .load()
+                .notes()
+                .toString()
+                .contains("b.csv: day is 2024-03-10 to 2024-03-29 in the training data"));
     }
 
     @Test

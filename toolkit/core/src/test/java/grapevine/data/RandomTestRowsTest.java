@@ -1,8 +1,8 @@
 package grapevine.data;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Experiment;
@@ -127,8 +127,8 @@ class RandomTestRowsTest {
             Csv table = table(COARSE, people(new Random(seed)));
             Dataset data = table.load(), held = new HeldOut(table, 0.2, seed).load();
             assertFifths(data);
-assertFalse(data.notes().toString().contains("copies"), "" + data.notes());
-tested.add(errors(data.train(), data.test()));
+            assertFalse(data.notes().toString().contains("copies"), "" + data.notes());
+            tested.add(errors(data.train(), data.test()));
             validated.add(errors(held.train(), held.test()));
         }
         assertLikePlainSamples(tested);
@@ -159,10 +159,7 @@ tested.add(errors(data.train(), data.test()));
         Dataset data = table(FINE, rows).load();
         assertApart(data);
         assertTrue(
-                data.metadata()
-                        .notes()
-                        .toString()
-                        .contains("rows that occur up to 21 times are taken for copies"),
+                data.metadata().notes().toString().contains("rows that occur up to 21 times are taken for copies"),
                 "" + data.metadata().notes());
     }
 
@@ -280,8 +277,11 @@ tested.add(errors(data.train(), data.test()));
                     id < 100 ? 2 : 1,
                     "s,p" + id + "," + (id < 100 ? "b," : "a,") + random.nextInt(10) + "," + random.nextInt(2)));
         Collections.shuffle(rows, random);
-        Dataset data =
-                table("site,patient,town,age,label", rows).leaveOut("patient").holdOutRandom(true).load(); Samples test = data.test();
+        Dataset data = table("site,patient,town,age,label", rows)
+                .leaveOut("patient")
+                .holdOutRandom(true)
+                .load();
+        Samples test = data.test();
         int town = data.metadata().encoding().featureNames().indexOf("town=b");
         assertTestedInPairs(test.at(IntStream.range(0, test.size())
                 .filter(i -> test.features()[i * test.width() + town] == 1)

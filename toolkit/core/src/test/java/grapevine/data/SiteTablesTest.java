@@ -1,7 +1,5 @@
 package grapevine.data;
 
-import java.util.Arrays;
-import grapevine.internal.migration.OldReaders;
 import static grapevine.data.CsvCasesTest.refusal;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -9,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Run;
 import grapevine.internal.code.Text;
+import grapevine.internal.migration.OldReaders;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -61,16 +61,20 @@ class SiteTablesTest {
 
     @Test
     void labelsInTwoCodingsAreRefusedWithRemediesThatWork() {
-        assertEquals("east.csv line 2 needs the categories of other sites in label, no, yes at west, got 0, 1 at east; call replace(\"label\", \"0\", \"no\").replace(\"label\", \"1\", \"yes\") if they mean the same, or else asWritten(\"label\")", refusal(csv("site-labels")));
+        assertEquals(
+                "east.csv line 2 needs the categories of other sites in label, no, yes at west, got 0, 1 at east; call replace(\"label\", \"0\", \"no\").replace(\"label\", \"1\", \"yes\") if they mean the same, or else asWritten(\"label\")",
+                refusal(csv("site-labels")));
         Csv repaired = csv("site-labels").replace("label", "0", "no").replace("label", "1", "yes");
         assertEquals(List.of("no", "yes"), repaired.load().classes());
-assertEquals(4, csv("site-labels").asWritten("label").load().classes().size());
+        assertEquals(4, csv("site-labels").asWritten("label").load().classes().size());
         assertEquals(List.of(), repaired.load().notes());
     }
 
     @Test
     void categoriesInTwoCodingsAreRefusedWithARemedyThatWorks() {
-        assertEquals("west.csv line 2 needs the categories of other sites in sprayed, no, yes at east, got N, Y at west; call replace(\"sprayed\", \"N\", \"no\").replace(\"sprayed\", \"Y\", \"yes\") if they mean the same, or else asWritten(\"sprayed\")", refusal(csv("site-words")));
+        assertEquals(
+                "west.csv line 2 needs the categories of other sites in sprayed, no, yes at east, got N, Y at west; call replace(\"sprayed\", \"N\", \"no\").replace(\"sprayed\", \"Y\", \"yes\") if they mean the same, or else asWritten(\"sprayed\")",
+                refusal(csv("site-words")));
         Csv repaired = csv("site-words").replace("sprayed", "N", "no").replace("sprayed", "Y", "yes");
         assertEquals(3, repaired.load().train().width());
         assertEquals(List.of(), repaired.load().notes());
@@ -90,7 +94,8 @@ assertEquals(4, csv("site-labels").asWritten("label").load().classes().size());
         site("b.csv", i -> 5 * (i % 2) + i / 99.0 + "," + i % 2);
         site("c.csv", i -> 5 * (i % 2) + i / 98.0 + "," + (1 + i % 2));
         Csv csv = new Csv(folder, "label");
-        assertTrue(refusal(csv).contains("replace(\"label\", \"1\", \"0\", \"c\").replace(\"label\", \"2\", \"1\", \"c\")"));
+        assertTrue(refusal(csv)
+                .contains("replace(\"label\", \"1\", \"0\", \"c\").replace(\"label\", \"2\", \"1\", \"c\")"));
         Samples train = csv.replace("label", "1", "0", "c")
                 .replace("label", "2", "1", "c")
                 .load()
@@ -104,7 +109,8 @@ assertEquals(4, csv("site-labels").asWritten("label").load().classes().size());
             write(folder.resolve(name), "sex,x,label", 50, i -> (i % 5 == 0 ? "0," : "1,") + plain(i));
         write(folder.resolve("codes/b.csv"), "sex,x,label", 40, i -> (i % 5 == 0 ? "2," : "1,") + plain(i));
         write(folder.resolve("letters/b.csv"), "sex,x,label", 40, i -> (i % 5 == 0 ? "F," : "M,") + plain(i));
-        assertTrue(refusal(new Csv(folder.resolve("codes"), "label")).contains("check which code is which; call replace(\"sex\", \"2\", \"0\", \"b\")"));
+        assertTrue(refusal(new Csv(folder.resolve("codes"), "label"))
+                .contains("check which code is which; call replace(\"sex\", \"2\", \"0\", \"b\")"));
         assertTrue(refusal(new Csv(folder.resolve("letters"), "label"))
                 .contains("replace(\"sex\", \"F\", ...) and so on"));
     }
@@ -123,7 +129,8 @@ assertEquals(4, csv("site-labels").asWritten("label").load().classes().size());
     void unknownNamesOfOneClassAreFoundByTheirRows() throws IOException {
         site("a.csv", i -> 5 * (i % 2) + i / 100.0 + "," + (i % 2 == 0 ? "healthy" : "sick"));
         site("b.csv", i -> 5 * (i % 2) + i / 99.0 + "," + (i % 2 == 0 ? "control" : "case"));
-        assertTrue(refusal(new Csv(folder, "label")).contains("replace(\"label\", \"case\", \"sick\").replace(\"label\", \"control\", \"healthy\")"));
+        assertTrue(refusal(new Csv(folder, "label"))
+                .contains("replace(\"label\", \"case\", \"sick\").replace(\"label\", \"control\", \"healthy\")"));
     }
 
     @Test
@@ -133,14 +140,29 @@ assertEquals(4, csv("site-labels").asWritten("label").load().classes().size());
             site("overlap/" + site + ".csv", i -> 5 * (first + i % 2) + i / 100.0 + "," + (first + i % 2));
             site("apart/" + site + ".csv", i -> 5 * (2 * first + i % 2) + i / 100.0 + "," + (2 * first + i % 2));
         }
-        assertEquals(4, new Csv(folder.resolve("overlap"), "label").load().classes().size());
-        assertEquals(3, new Csv(folder.resolve("overlap"), "label").files("0.csv", "1.csv").load().classes().size());
-        assertEquals(4, new Csv(folder.resolve("apart"), "label").files("1.csv", "2.csv").load().classes().size());
+        assertEquals(
+                4, new Csv(folder.resolve("overlap"), "label").load().classes().size());
+        assertEquals(
+                3,
+                new Csv(folder.resolve("overlap"), "label")
+                        .files("0.csv", "1.csv")
+                        .load()
+                        .classes()
+                        .size());
+        assertEquals(
+                4,
+                new Csv(folder.resolve("apart"), "label")
+                        .files("1.csv", "2.csv")
+                        .load()
+                        .classes()
+                        .size());
     }
 
     @Test
     void anotherUnitIsRefusedWithARemedyThatWorks() {
-        assertEquals("west.csv line 2 needs the unit of other sites in height, 1.61 to 2.94 at east, got 162 to 294 at west; call rescale(\"height\", 0.01, \"west\") if the units differ, or else asWritten(\"height\")", refusal(csv("site-units")));
+        assertEquals(
+                "west.csv line 2 needs the unit of other sites in height, 1.61 to 2.94 at east, got 162 to 294 at west; call rescale(\"height\", 0.01, \"west\") if the units differ, or else asWritten(\"height\")",
+                refusal(csv("site-units")));
         assertEquals(
                 List.of(),
                 csv("site-units").rescale("height", 0.01, "west").load().notes());
@@ -156,7 +178,8 @@ assertEquals(4, csv("site-labels").asWritten("label").load().classes().size());
                 "temperature,label",
                 40,
                 i -> (float) (1.8 * celsius.apply(i) + 32) + "," + i % 2);
-        assertTrue(refusal(new Csv(folder.resolve("bare"), "label")).contains("rescale(\"temperature\", 0.555556, -17.7778, \"b\")"));
+        assertTrue(refusal(new Csv(folder.resolve("bare"), "label"))
+                .contains("rescale(\"temperature\", 0.555556, -17.7778, \"b\")"));
         write(folder.resolve("units/a.csv"), "temperature,label", 40, i -> celsius.apply(i) + " °C," + i % 2);
         write(
                 folder.resolve("units/b.csv"),
@@ -173,25 +196,35 @@ assertEquals(4, csv("site-labels").asWritten("label").load().classes().size());
     @Test
     void zerosThatFillASiteAreAGapInOneColumn() {
         Csv csv = csv("site-zeros.csv").clients("site");
-        assertEquals("site-zeros.csv line 3 needs a measurement in sugar, got 0 as in nearly all rows of north, far from the numbers elsewhere; call missingIn(\"sugar\", \"0\").fillMissing(true) if it marks a gap, or else asWritten(\"sugar\")", refusal(csv));
+        assertEquals(
+                "site-zeros.csv line 3 needs a measurement in sugar, got 0 as in nearly all rows of north, far from the numbers elsewhere; call missingIn(\"sugar\", \"0\").fillMissing(true) if it marks a gap, or else asWritten(\"sugar\")",
+                refusal(csv));
         Dataset filled = csv.missingIn("sugar", "0").fillMissing(true).load();
         assertEquals(15, filled.metadata().columns().get(1).filled());
         assertEquals(List.of("filled all of sugar at north from the other sites"), filled.notes());
     }
 
-/** The column and the code in each line of the refusal. */
-private static List<String> gapCodes(Csv csv) {
-return refusal(csv).lines().map(line -> line.replaceFirst(".*missingIn\\((.*?)\\).*", "$1").replace("\"", "")).toList();
-}
+    /** The column and the code in each line of the refusal. */
+    private static List<String> gapCodes(Csv csv) {
+        return refusal(csv)
+                .lines()
+                .map(line -> line.replaceFirst(".*missingIn\\((.*?)\\).*", "$1").replace("\"", ""))
+                .toList();
+    }
 
-@Test void aRepeatedCodeThatStandsApartIsRefused() throws IOException {
-assertEquals(List.of("damp, -200", "yield, -200"), gapCodes(new Csv(file("gap-code.csv"), "yield")));
-assertEquals(List.of("age, -999", "age, -888"), gapCodes(csv("two-gap-codes.csv")));
-for (String code : List.of("-1", "9998", "-32768")) {
-Path file = write(folder.resolve(code + ".csv"), "age,side,label", 60, i -> (i % 15 == 0 ? code : "" + (20 + i * 7 % 53)) + "," + (i % 3 - 1) + "," + i % 2);
-assertEquals(List.of("age, " + code), gapCodes(new Csv(file, "label")));
-}
-}
+    @Test
+    void aRepeatedCodeThatStandsApartIsRefused() throws IOException {
+        assertEquals(List.of("damp, -200", "yield, -200"), gapCodes(new Csv(file("gap-code.csv"), "yield")));
+        assertEquals(List.of("age, -999", "age, -888"), gapCodes(csv("two-gap-codes.csv")));
+        for (String code : List.of("-1", "9998", "-32768")) {
+            Path file = write(
+                    folder.resolve(code + ".csv"),
+                    "age,side,label",
+                    60,
+                    i -> (i % 15 == 0 ? code : "" + (20 + i * 7 % 53)) + "," + (i % 3 - 1) + "," + i % 2);
+            assertEquals(List.of("age, " + code), gapCodes(new Csv(file, "label")));
+        }
+    }
 
     @Test
     void correctionsThatFitNothingAreReported() {
@@ -199,7 +232,11 @@ assertEquals(List.of("age, " + code), gapCodes(new Csv(file, "label")));
                 "rescale(\"height\", 0.01) needs clients of the data, got south; they are east, west",
                 refusal(csv("site-units").rescale("height", 0.01, "south")));
         assertTrue(refusal(csv("site-units").missingIn("hight", "0")).contains("needs the column hight"));
-        assertTrue(csv("split-files").replace("label", "x", "y").load().notes().contains("replace(\"label\", \"x\", \"y\") changes no cell of the training rows"));
+        assertTrue(csv("split-files")
+                .replace("label", "x", "y")
+                .load()
+                .notes()
+                .contains("replace(\"label\", \"x\", \"y\") changes no cell of the training rows"));
     }
 
     @Test
@@ -256,12 +293,15 @@ assertEquals(List.of("age, " + code), gapCodes(new Csv(file, "label")));
         Csv tested = new Csv(site("a.csv", SiteTablesTest::plain), "label")
                 .test(site("b.csv", i -> i < 3 ? "1,rotten" : plain(i)));
         for (Csv unsettled : List.of(tested, tested.dropUnlabelled(true)))
-assertTrue(refusal(unsettled).startsWith("b.csv line 2 needs a label of the training rows in label, got rotten; "));
-assertEquals(37, tested.dropRows("label", "rotten").load().test().size());
-Dataset kept = tested.asWritten("label").load();
-assertEquals(List.of("green", "ripe", "rotten"), kept.classes());
-assertArrayEquals(new int[] {2, 2, 2, 1}, Arrays.copyOf(kept.test().labels(), 4));
-assertEquals(37, OldReaders.lenient(tested.dropUnlabelled(true)).load().test().size());
+            assertTrue(refusal(unsettled)
+                    .startsWith("b.csv line 2 needs a label of the training rows in label, got rotten; "));
+        assertEquals(37, tested.dropRows("label", "rotten").load().test().size());
+        Dataset kept = tested.asWritten("label").load();
+        assertEquals(List.of("green", "ripe", "rotten"), kept.classes());
+        assertArrayEquals(new int[] {2, 2, 2, 1}, Arrays.copyOf(kept.test().labels(), 4));
+        assertEquals(
+                37,
+                OldReaders.lenient(tested.dropUnlabelled(true)).load().test().size());
     }
 
     @Test

@@ -1,6 +1,5 @@
 package grapevine.data;
 
-import grapevine.internal.migration.OldReaders;
 import static grapevine.data.CsvCasesTest.refusal;
 import static grapevine.fixtures.Refusals.refused;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -10,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import grapevine.Experiment;
 import grapevine.Run;
 import grapevine.data.internal.coupling.Coupling;
-import grapevine.fixtures.StandardError;
+import grapevine.internal.migration.OldReaders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,28 +39,40 @@ class SplitColumnTest {
         return List.of(source.load().train().size(), source.load().test().size());
     }
 
-@Test void aColumnOfPartsChoosesTheTestRowsUnlessAnOptionGivesItAnotherUse() throws IOException {
-Csv csv = table("train", "train", "test");
-String marked = csv.splitBy("fold").load().checksum();
-assertEquals(marked, csv.load().checksum());
-assertEquals(csv.splitBy("fold").select("x").load().checksum(), csv.select("x").load().checksum());
-assertEquals(OldReaders.lenient(csv).load().checksum(), csv.keep("fold").load().checksum());
-assertEquals(2, csv.leaveOut("fold").load().test().size());
-assertTrue(refusal(csv.test(csv.file())).startsWith("t.csv needs one way to choose its test rows, got the marks in fold beside test files"));
-assertTrue(refusal(table("Training", "VAL", "unused")).startsWith("t.csv line 4 needs train, validation or test in fold, got unused"));
-assertEquals(List.of(), table("train", "bus", "car").load().notes());
-for (List<String> flags : List.of(List.of("is_test", "0", "1"), List.of("in_train", "True", "False"))) {
-Files.writeString(table("A", "A", "B").file(), Files.readString(csv.file()).replace("fold", flags.get(0)).replace("A", flags.get(1)).replace("B", flags.get(2)));
-assertEquals(marked, csv.read().checksum());
-}
-}
+    @Test
+    void aColumnOfPartsChoosesTheTestRowsUnlessAnOptionGivesItAnotherUse() throws IOException {
+        Csv csv = table("train", "train", "test");
+        String marked = csv.splitBy("fold").load().checksum();
+        assertEquals(marked, csv.load().checksum());
+        assertEquals(
+                csv.splitBy("fold").select("x").load().checksum(),
+                csv.select("x").load().checksum());
+        assertEquals(
+                OldReaders.lenient(csv).load().checksum(),
+                csv.keep("fold").load().checksum());
+        assertEquals(2, csv.leaveOut("fold").load().test().size());
+        assertTrue(refusal(csv.test(csv.file()))
+                .startsWith("t.csv needs one way to choose its test rows, got the marks in fold beside test files"));
+        assertTrue(refusal(table("Training", "VAL", "unused"))
+                .startsWith("t.csv line 4 needs train, validation or test in fold, got unused"));
+        assertEquals(List.of(), table("train", "bus", "car").load().notes());
+        for (List<String> flags : List.of(List.of("is_test", "0", "1"), List.of("in_train", "True", "False"))) {
+            Files.writeString(
+                    table("A", "A", "B").file(),
+                    Files.readString(csv.file())
+                            .replace("fold", flags.get(0))
+                            .replace("A", flags.get(1))
+                            .replace("B", flags.get(2)));
+            assertEquals(marked, csv.read().checksum());
+        }
+    }
 
     @Test
     void theMarkedRowsAreTheTestRowsOfTheirClients() throws IOException {
         Csv csv = table("train", "Train", "TEST").clients("site").splitBy("fold");
         var memory =
                 new TableSource(tech.tablesaw.api.Table.read().csv(csv.file().toFile()), "y");
-        
+
         for (Source source :
                 List.of(csv, csv.leaveOut("fold"), memory.clients("site").splitBy("fold"))) {
             Samples test = source.load().test();

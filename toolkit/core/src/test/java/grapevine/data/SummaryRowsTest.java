@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.data.internal.tables.loading.ReadRows;
-import grapevine.fixtures.StandardError;
 import grapevine.internal.migration.OldReaders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,11 +42,15 @@ class SummaryRowsTest {
     }
 
     private static void assertRefused(Csv csv, int line, String cell) {
-String message = assertThrows(IllegalArgumentException.class, csv::read).getMessage();
-assertTrue(message.matches("t.\\w+ \\w+ " + line + " needs an example, got what looks like a summary of other rows; call dropRows\\(\"\\w+\", \"" + cell + "\"\\) if it is one, or else asWritten.*"), message);
-}
+        String message = assertThrows(IllegalArgumentException.class, csv::read).getMessage();
+        assertTrue(
+                message.matches("t.\\w+ \\w+ " + line
+                        + " needs an example, got what looks like a summary of other rows; call dropRows\\(\"\\w+\", \""
+                        + cell + "\"\\) if it is one, or else asWritten.*"),
+                message);
+    }
 
-private static List<String> about(Dataset data) {
+    private static List<String> about(Dataset data) {
         return data.notes().stream()
                 .filter(note -> note.contains("summary") || note.contains("totals"))
                 .toList();
@@ -69,9 +72,9 @@ private static List<String> about(Dataset data) {
     void aLastStatisticOfTheOnlyNumbersIsRefused(String name, String number) throws IOException {
         String rows = (EAST + WEST).replaceAll(",\\d+\n", "\n");
         Csv table = csv("plot,label\n" + rows + name + "," + number + "\n");
-assertRefused(table, 14, name);
-assertEquals(13, rows(table.asWritten("plot").read()));
-assertEquals(12, rows(table.dropRows("plot", name).read()));
+        assertRefused(table, 14, name);
+        assertEquals(13, rows(table.asWritten("plot").read()));
+        assertEquals(12, rows(table.dropRows("plot", name).read()));
     }
 
     @ParameterizedTest
@@ -158,12 +161,14 @@ assertEquals(12, rows(table.dropRows("plot", name).read()));
                 12, rows(csv("year," + HEAD + rows.replaceAll("(?m)^", "2024,")).read()));
     }
 
-@Test void aSummaryThatItsNumbersDoNotProveIsRefused() throws IOException {
-Csv table = csv(HEAD + EAST + "East Total,25,300\n" + WEST);
-assertRefused(table, 8, "East Total");
-assertEquals(13, rows(table.asWritten("plot").read()));
-assertEquals(12, rows(table.leaveOut("plot").dropRows("plot", "East Total").read()));
-}
+    @Test
+    void aSummaryThatItsNumbersDoNotProveIsRefused() throws IOException {
+        Csv table = csv(HEAD + EAST + "East Total,25,300\n" + WEST);
+        assertRefused(table, 8, "East Total");
+        assertEquals(13, rows(table.asWritten("plot").read()));
+        assertEquals(
+                12, rows(table.leaveOut("plot").dropRows("plot", "East Total").read()));
+    }
 
     @Test
     @Tag("slow")
@@ -187,9 +192,14 @@ assertEquals(12, rows(table.leaveOut("plot").dropRows("plot", "East Total").read
                             + IntStream.of(labels).sum() / divisor);
             String text = HEAD + String.join("\n", lines);
             Dataset data = csv(text).asWritten("plot").read();
-assertEquals(summary ? size : size + 1, rows(data), text);
-assertEquals(summary ? List.of("skipped totals in line " + (place + 2) + "; skipLines(lines) overrules") : List.of(), about(data), text);
-if (!summary && kind < 4 && place == size) assertRefused(csv(text), place + 2, names.get(kind));
+            assertEquals(summary ? size : size + 1, rows(data), text);
+            assertEquals(
+                    summary
+                            ? List.of("skipped totals in line " + (place + 2) + "; skipLines(lines) overrules")
+                            : List.of(),
+                    about(data),
+                    text);
+            if (!summary && kind < 4 && place == size) assertRefused(csv(text), place + 2, names.get(kind));
         }
     }
 
@@ -241,14 +251,21 @@ if (!summary && kind < 4 && place == size) assertRefused(csv(text), place + 2, n
                 rows(csv(HEAD + "Average,45,\n" + "u,30,1\nv,60,2\n".repeat(6)).read()));
     }
 
-@Test void totalsThatMayBeExamplesAreRefusedWhereverTheyStand() throws IOException {
-for (String rows : List.of(EAST + "Total,22,215\nspoilt,1,5\n" + WEST + "Total,60,429\nspoilt,3,9\n", "men,3,20\nTotal,8,55\n".repeat(12), EAST + WEST + "Total,99,999\nAverage,9,99\n"))
-for (String before : List.of("", "state,county,office,")) {
-Csv table = csv((HEAD + rows).replaceAll("(?m)^", before));
-assertRefused(table, rows.lines().map(line -> line.substring(0, 3)).toList().indexOf("Tot") + 2, "Total");
-assertEquals(rows.lines().count(), rows(table.asWritten("plot").read()), rows);
-}
-}
+    @Test
+    void totalsThatMayBeExamplesAreRefusedWhereverTheyStand() throws IOException {
+        for (String rows : List.of(
+                EAST + "Total,22,215\nspoilt,1,5\n" + WEST + "Total,60,429\nspoilt,3,9\n",
+                "men,3,20\nTotal,8,55\n".repeat(12),
+                EAST + WEST + "Total,98,987\nAverage,9,97\n"))
+            for (String before : List.of("", "state,county,office,")) {
+                Csv table = csv((HEAD + rows).replaceAll("(?m)^", before));
+                assertRefused(
+                        table,
+                        rows.lines().map(line -> line.substring(0, 3)).toList().indexOf("Tot") + 2,
+                        "Total");
+                assertEquals(rows.lines().count(), rows(table.asWritten("plot").read()), rows);
+            }
+    }
 
     @ParameterizedTest
     @CsvSource({"'Total,78,630', 12", "'Average,2,90', 13", "'Total,99,', 12", "'Total,99', 12"})
@@ -262,10 +279,13 @@ assertEquals(rows.lines().count(), rows(table.asWritten("plot").read()), rows);
                 ReadRows.labelled(data.metadata().encoding(), other, List.of(), false, false, false).labels.length);
     }
 
-@Test void aSumWithoutANameIsRefusedEvenAboveAMean() throws IOException {
-Csv table = csv((HEAD + EAST + WEST).replaceAll("(?m)^\\w+,", "") + "78,630\n6.5,52.5\n");
-assertTrue(assertThrows(IllegalArgumentException.class, table::read).getMessage().startsWith("t.csv line 14 needs a value in label, got 630, which is the sum of the rows above"));
-}
+    @Test
+    void aSumWithoutANameIsRefusedEvenAboveAMean() throws IOException {
+        Csv table = csv((HEAD + EAST + WEST).replaceAll("(?m)^\\w+,", "") + "78,630\n6.5,52.5\n");
+        assertTrue(assertThrows(IllegalArgumentException.class, table::read)
+                .getMessage()
+                .startsWith("t.csv line 14 needs a value in label, got 630, which is the sum of the rows above"));
+    }
 
     @Test
     void valuesThatSoundLikeSummariesAreExamples() throws IOException {
@@ -273,7 +293,9 @@ assertTrue(assertThrows(IllegalArgumentException.class, table::read).getMessage(
                 "Average,2,20\n" + EAST + "Average,5,40\n" + WEST + "Average,4,30\n",
                 EAST + "Max,12,95\n" + WEST,
                 "min,4,30\n" + EAST + "max,2,20\n" + WEST + "min,3,20\nmax,5,50\n",
-                EAST + "Total,1,2\nTotal,3,4\n" + WEST, EAST + "total,4,30\n" + WEST, EAST + "Total Recall,4,30\n" + WEST)) {
+                EAST + "Total,1,2\nTotal,3,4\n" + WEST,
+                EAST + "total,4,30\n" + WEST,
+                EAST + "Total Recall,4,30\n" + WEST)) {
             Dataset data = csv(HEAD + rows).read();
             assertEquals(rows.lines().count(), rows(data), rows);
             assertEquals(List.of(), about(data), rows);
@@ -288,8 +310,13 @@ assertTrue(assertThrows(IllegalArgumentException.class, table::read).getMessage(
         Path other = Files.writeString(folder.resolve("other.csv"), HEAD + EAST + "Total,21,210\n" + WEST);
         Dataset data = csv(HEAD + EAST + WEST).test(other).read();
         assertEquals(12, data.test().size());
-        assertEquals("other.csv line 8 needs an example, got what looks like a summary of other rows; remove it, or rename it if it is none",
-assertThrows(IllegalArgumentException.class, () -> ReadRows.labelled(data.metadata().encoding(), other, List.of(), false, false, false)).getMessage());
+        assertEquals(
+                "other.csv line 8 needs an example, got what looks like a summary of other rows; remove it, or rename it if it is none",
+                assertThrows(
+                                IllegalArgumentException.class,
+                                () -> ReadRows.labelled(
+                                        data.metadata().encoding(), other, List.of(), false, false, false))
+                        .getMessage());
     }
 
     @Test
@@ -320,16 +347,19 @@ assertThrows(IllegalArgumentException.class, () -> ReadRows.labelled(data.metada
                 folder.resolve("t.jsonl"),
                 rows.replaceAll("(.*),(.*),(.*)", "{\"plot\":\"$1\",\"area\":$2,\"label\":$3}"));
         for (Path file : List.of(parquet, json)) {
-assertRefused(new Csv(file, "label"), 7, "East Total");
-assertEquals(12, rows(new Csv(file, "label").dropRows("plot", "East Total").read()));
-}
+            assertRefused(new Csv(file, "label"), 7, "East Total");
+            assertEquals(
+                    12,
+                    rows(new Csv(file, "label").dropRows("plot", "East Total").read()));
+        }
     }
 
-@Test void subtotalsWithoutANameAreRefused() throws IOException {
-Csv table = csv(HEAD + EAST + ",21,210\n" + WEST + ",57,420\n").leaveOut("plot");
-assertRefused(table, 8, "21");
-assertEquals(12, rows(table.dropRows("plot", "").read()));
-}
+    @Test
+    void subtotalsWithoutANameAreRefused() throws IOException {
+        Csv table = csv(HEAD + EAST + ",21,210\n" + WEST + ",57,420\n").leaveOut("plot");
+        assertRefused(table, 8, "21");
+        assertEquals(12, rows(table.dropRows("plot", "").read()));
+    }
 
     @Test
     void smallNumbersThatAddUpByChanceAreExamples() throws IOException {
@@ -386,7 +416,13 @@ assertEquals(12, rows(table.dropRows("plot", "").read()));
                 .contains("skipLines(lines)"));
     }
 
-@Test void noTextWithALabelIsTakenForATotal() throws IOException {
-assertEquals(23, texts(notes(21, "what is my total,s0,c1", "sum of those,Total,c1", "Total,s0,c0")).texts().train().size());
-}
+    @Test
+    void noTextWithALabelIsTakenForATotal() throws IOException {
+        assertEquals(
+                23,
+                texts(notes(21, "what is my total,s0,c1", "sum of those,Total,c1", "Total,s0,c0"))
+                        .texts()
+                        .train()
+                        .size());
+    }
 }

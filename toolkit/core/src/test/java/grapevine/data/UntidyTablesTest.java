@@ -159,21 +159,41 @@ class UntidyTablesTest {
                 3, column("part", "part", "total").skipLines(0).load().train().size());
     }
 
-@Test void aCopyOfTheLabelIsRefusedButAGoodFeatureIsNot() throws IOException {
-Csv alive = csv("x,alive,label\n" + rows(120, i -> i % 3 + (i % 2 == 0 ? ",no,0" : ",yes,1")));
-assertEquals("t.csv needs features that do not repeat the label, got alive; call leaveOut(\"alive\"), or keep(\"alive\") if new rows will have it", refusal(alive));
-assertEquals(List.of(3), alive.keep("alive").load().shape());
-assertTrue(refusal(csv("x,cents,label\n" + rows(120, i -> i % 3 + "," + i + "50," + i + ".5"))).contains("got cents; "));
-assertTrue(refusal(csv("x,label_id,label\n" + rows(30, i -> i % 3 + (i % 2 == 0 ? ",7,a" : ",9,b")))).contains("got label_id; "));
-assertEquals(List.of(3), csv("x,colour,label\n" + rows(120, i -> i % 3 + (i % 2 == 0 ? ",red,1" : ",green,0"))).load().shape());
-}
+    @Test
+    void aCopyOfTheLabelIsRefusedButAGoodFeatureIsNot() throws IOException {
+        Csv alive = csv("x,alive,label\n" + rows(120, i -> i % 3 + (i % 2 == 0 ? ",no,0" : ",yes,1")));
+        assertEquals(
+                "t.csv needs features that do not repeat the label, got alive; call leaveOut(\"alive\"), or keep(\"alive\") if new rows will have it",
+                refusal(alive));
+        assertEquals(List.of(3), alive.keep("alive").load().shape());
+        assertTrue(refusal(csv("x,cents,label\n" + rows(120, i -> i % 3 + "," + i + "50," + i + ".5")))
+                .contains("got cents; "));
+        assertTrue(refusal(csv("x,label_id,label\n" + rows(30, i -> i % 3 + (i % 2 == 0 ? ",7,a" : ",9,b"))))
+                .contains("got label_id; "));
+        assertEquals(
+                List.of(3),
+                csv("x,colour,label\n" + rows(120, i -> i % 3 + (i % 2 == 0 ? ",red,1" : ",green,0")))
+                        .load()
+                        .shape());
+    }
 
-@Test void aLabelInOneRowIsRefusedOnlyIfItIsNearlyAnother() throws IOException {
-for (String typo : List.of("rpie", "rip", "riipe", "rype"))
-assertTrue(refusal(csv("x,label\n" + rows(60, i -> i % 7 + "," + (i == 5 ? typo : i % 2 == 0 ? "ripe" : "green")))).startsWith("t.csv line 7 needs one spelling in label, got " + typo + " beside ripe; "));
-for (List<String> rare : List.of(List.of("type a", "type b", "type c"), List.of("class1", "class2", "class3"), List.of("stage i", "stage ii", "stage iii"), List.of("ripe", "green", "unripe")))
-assertEquals(List.of("only one row has the label " + rare.get(2)), csv("x,label\n" + rows(60, i -> i + ".5," + rare.get(i == 5 ? 2 : i % 2))).load().notes());
-}
+    @Test
+    void aLabelInOneRowIsRefusedOnlyIfItIsNearlyAnother() throws IOException {
+        for (String typo : List.of("rpie", "rip", "riipe", "rype"))
+            assertTrue(refusal(csv(
+                            "x,label\n" + rows(60, i -> i % 7 + "," + (i == 5 ? typo : i % 2 == 0 ? "ripe" : "green"))))
+                    .startsWith("t.csv line 7 needs one spelling in label, got " + typo + " beside ripe; "));
+        for (List<String> rare : List.of(
+                List.of("type a", "type b", "type c"),
+                List.of("class1", "class2", "class3"),
+                List.of("stage i", "stage ii", "stage iii"),
+                List.of("ripe", "green", "unripe")))
+            assertEquals(
+                    List.of("only one row has the label " + rare.get(2)),
+                    csv("x,label\n" + rows(60, i -> i + ".5," + rare.get(i == 5 ? 2 : i % 2)))
+                            .load()
+                            .notes());
+    }
 
     @Test
     void codesWithManyRowsEachStayClasses() throws IOException {

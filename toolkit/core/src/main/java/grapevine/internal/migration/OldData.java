@@ -39,7 +39,10 @@ public final class OldData {
     /** The settings of a saved run, with the reader of its data. If it has no checksum, its format tells the reader. */
     public static Setup ofRun(Setup setup, JsonObject run) {
         if (run.has("inputs") && Migrations.revision(run) >= SINCE_0_8) // no older reader has read them
-return Stream.of(setup, read(setup, UP_TO_0_8)).filter(one -> one.learning().hasChecksum(run.get("data").getAsString())).findFirst().orElse(setup);
+        return Stream.of(setup, read(setup, UP_TO_0_8))
+                    .filter(one -> one.learning().hasChecksum(run.get("data").getAsString()))
+                    .findFirst()
+                    .orElse(setup);
         String checksum = run.has("data")
                 ? run.get("data").getAsString()
                 : plain(setup, Format3.isMigrated(run) ? OldSplit.ROW_BY_ROW : OldSplit.EQUAL_ROWS_TOGETHER)

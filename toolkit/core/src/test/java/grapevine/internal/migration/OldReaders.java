@@ -17,9 +17,11 @@ public final class OldReaders {
         return with(table, Records.with(ReaderRules.USUAL, "reader", new CsvFile(OldSplit.EQUAL_ROWS_TOGETHER)));
     }
 
-    public static <S extends Source> S lenient(S source) { return with(source, OldData.UP_TO_0_8); }
+    public static <S extends Source> S lenient(S source) {
+        return with(source, OldData.UP_TO_0_8);
+    }
 
-public static Csv undeclared(Csv table) {
+    public static Csv undeclared(Csv table) {
         return with(table, OldData.UP_TO_0_4);
     }
 

@@ -155,7 +155,9 @@ public final class CategoryMismatch {
         return texts(group.words).allMatch(word -> WordColumn.key(word).matches("-?\\d{1,9}"));
     }
 
-private boolean areYesAndNo(Group group) { return Synonyms.areYesAndNo(texts(group.words).toList()); }
+    private boolean areYesAndNo(Group group) {
+        return Synonyms.areYesAndNo(texts(group.words).toList());
+    }
 
     private boolean areWords(Group group) {
         return texts(group.words).noneMatch(NumberParser::hasDigit);

@@ -42,7 +42,7 @@ public record ColumnEncoding(
 
     private static final double FAR = 10; // standard deviations
 
-/** Tablesaw reads these words as booleans. */
+    /** Tablesaw reads these words as booleans. */
     private static final Map<String, String> BOOLEANS = Map.of("t", "true", "y", "true", "f", "false", "n", "false");
 
     /** The position of a word that the training rows lack. */
@@ -147,8 +147,9 @@ public record ColumnEncoding(
         ParsedColumn parsed =
                 type == Type.DATE ? ParsedColumn.dates(text, format, this) : ParsedColumn.numbers(text, format, this);
         boolean foreign = Arrays.stream(parsed.values).anyMatch(value -> Math.abs(scaling.apply(value)) > FAR);
-if (type == Type.DATE && (foreign || parsed.times.cardinality() == parsed.valid)) new NumericColumn(type, List.of(parsed)).mixedScales().ifPresent(report::doubt);
-if (type == Type.NUMBER) parsed.requireUnit(unit, "the training rows", report);
+        if (type == Type.DATE && (foreign || parsed.times.cardinality() == parsed.valid))
+            new NumericColumn(type, List.of(parsed)).mixedScales().ifPresent(report::doubt);
+        if (type == Type.NUMBER) parsed.requireUnit(unit, "the training rows", report);
         if (text.duration != null && parsed.valid > 0 && !parsed.isNear(scaling))
             report.doubt(
                     name,

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import org.apache.commons.lang3.StringUtils;
 
 /** Refuses labels and names of clients that are probably one word in two spellings. */
 final class Spellings {
@@ -71,18 +70,21 @@ final class Spellings {
 
     private static boolean isTypo(String typed, String meant) {
         int same = Arrays.mismatch(typed.toCharArray(), meant.toCharArray());
-if (same < 0) return false;
-String start = typed.substring(0, same), a = typed.substring(same), b = meant.substring(same);
-boolean last = a.length() == 1 && b.length() == 1; // names such as type a and classB count up in their last letter
-while (!a.isEmpty() && b.endsWith(a.substring(a.length() - 1))) {
-a = a.substring(0, a.length() - 1);
-b = b.substring(0, b.length() - 1);
-}
-        
+        if (same < 0) return false;
+        String start = typed.substring(0, same), a = typed.substring(same), b = meant.substring(same);
+        boolean last =
+                a.length() == 1 && b.length() == 1; // names such as type a and classB count up in their last letter
+        while (!a.isEmpty() && b.endsWith(a.substring(a.length() - 1))) {
+            a = a.substring(0, a.length() - 1);
+            b = b.substring(0, b.length() - 1);
+        }
+
         return meant.length() >= MIN_LETTERS
                 && !last
                 && !start.matches(".*[ _-][ivx]*")
                 && (a + b).matches("\\p{L}+")
-                && (Math.max(a.length(), b.length()) == 1 || (a.length() == 2 && a.equals(new StringBuilder(b).reverse().toString())));
+                && (Math.max(a.length(), b.length()) == 1
+                        || (a.length() == 2
+                                && a.equals(new StringBuilder(b).reverse().toString())));
     }
 }

@@ -1,9 +1,9 @@
 package grapevine.data.internal.tables;
 
-import java.util.stream.Stream;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Tells whether two words are likely to be ways of writing one category. */
 final class Synonyms {
@@ -40,10 +40,12 @@ final class Synonyms {
         return abbreviates(a, b) || abbreviates(b, a);
     }
 
-/** Whether these are two answers such as yes and no, or 1 and 0. */
-static boolean areYesAndNo(List<String> words) {
-return words.size() == 2 && Stream.of("true", "false").allMatch(answer -> words.stream().anyMatch(word -> areAlike(word, answer)));
-}
+    /** Whether these are two answers such as yes and no, or 1 and 0. */
+    static boolean areYesAndNo(List<String> words) {
+        return words.size() == 2
+                && Stream.of("true", "false")
+                        .allMatch(answer -> words.stream().anyMatch(word -> areAlike(word, answer)));
+    }
 
     private static String letters(String word) {
         return Normalizer.normalize(word, Normalizer.Form.NFD).replaceAll("[\\p{M} _.-]", "");

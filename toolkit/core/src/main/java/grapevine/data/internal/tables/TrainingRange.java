@@ -81,7 +81,8 @@ public record TrainingRange(double low, double high) {
                 .filter(one -> apart
                         || (distance.applyAsDouble(one) <= 1
                                 && agree(one.apply(mean), column.scaling().mean())))
-                .min(Comparator.comparing((UnitConversion one) -> !one.isPowerOfTen()).thenComparingDouble(distance));
+                .min(Comparator.comparing((UnitConversion one) -> !one.isPowerOfTen())
+                        .thenComparingDouble(distance));
     }
 
     /** Whether two means differ by less than a third. */

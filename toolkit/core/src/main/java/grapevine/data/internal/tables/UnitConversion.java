@@ -45,15 +45,18 @@ record UnitConversion(double factor, double offset, Pattern names) {
 
     /** Those that may apply to a column with this name. */
     static Stream<UnitConversion> suiting(String column) {
-        if (column.matches("(?i)time|year|month|week|day|hour|step")) return Stream.empty(); // other rows have other times
-return CONVERSIONS.stream()
+        if (column.matches("(?i)time|year|month|week|day|hour|step"))
+            return Stream.empty(); // other rows have other times
+        return CONVERSIONS.stream()
                 .filter(conversion ->
                         conversion.names.matcher(column.replace('_', ' ')).find());
     }
 
-    boolean isPowerOfTen() { return names.pattern().equals("(?i)"); }
+    boolean isPowerOfTen() {
+        return names.pattern().equals("(?i)");
+    }
 
-double apply(double value) {
+    double apply(double value) {
         return factor * value + offset;
     }
 

@@ -149,7 +149,11 @@ final class SummaryRows {
                 suspects.keySet().stream().sorted().collect(Collectors.groupingBy(suspects::get));
         for (List<Integer> rows : alike.values())
             if (input.selection().labels() == null) // a text may well read "Total"
-rows.stream().filter(row -> isCategory(rows) ? row == rows.get(0) && exceedRowsAbove(rows) : statistic(suspects.get(row)) != Statistic.TOTAL || mayBeTotal(row)).forEach(doubtful::set);
+            rows.stream()
+                        .filter(row -> isCategory(rows)
+                                ? row == rows.get(0) && exceedRowsAbove(rows)
+                                : statistic(suspects.get(row)) != Statistic.TOTAL || mayBeTotal(row))
+                        .forEach(doubtful::set);
         doubtful.andNot(skipped);
         doubtful.or(unnamedSums());
         doubtful.andNot(input.selection().settled().dropped(table));
@@ -174,12 +178,14 @@ rows.stream().filter(row -> isCategory(rows) ? row == rows.get(0) && exceedRowsA
     }
 
     /** Whether each of many rows has a larger number than the row above it, as totals of small groups have. */
-private boolean exceedRowsAbove(List<Integer> rows) {
-if (numbers.isEmpty()) readNumbers(table.rows());
-return rows.size() >= MIN_ROWS && numbers.stream().anyMatch(column -> rows.stream().allMatch(row -> row > 0 && !suspects.containsKey(row - 1) && column[row] > column[row - 1]));
-}
+    private boolean exceedRowsAbove(List<Integer> rows) {
+        if (numbers.isEmpty()) readNumbers(table.rows());
+        return rows.size() >= MIN_ROWS
+                && numbers.stream().anyMatch(column -> rows.stream()
+                        .allMatch(row -> row > 0 && !suspects.containsKey(row - 1) && column[row] > column[row - 1]));
+    }
 
-private boolean isCategory(List<Integer> rows) {
+    private boolean isCategory(List<Integer> rows) {
         return rows.size() > 1 && (3L * rows.size() > table.rows() || adjoin(rows));
     }
 

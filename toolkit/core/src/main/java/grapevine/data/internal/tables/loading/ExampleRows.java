@@ -1,7 +1,5 @@
 package grapevine.data.internal.tables.loading;
 
-import java.util.HashMap;
-import java.util.Map;
 import grapevine.core.Records;
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.ColumnEncoding;
@@ -16,7 +14,9 @@ import grapevine.data.internal.tables.UnlabelledRows;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -176,8 +176,8 @@ final class ExampleRows {
             report.note("tests on the latest rows by " + Cells.listed(time.names())
                     + ", since neighbours in time have similar labels; holdOutRandom(true) overrules");
             blocks = latest(label, sites);
-train = blocks.train;
-test = blocks.test;
+            train = blocks.train;
+            test = blocks.test;
         } else if (choices.equals(RowChoices.NONE)) {
             RowSplit split = new RowSplit(name, features, sites, options.seed());
             List<int[]> parts = rules.split() != null
@@ -188,9 +188,10 @@ test = blocks.test;
         } else if (grouped && !choices.hasWindows()) {
             int[] records =
                     new RowSplit(name, features, sites, options.seed()).records(texts ? null : label, List.of());
-            blocks = groups(records, label, sites); train = blocks.train;
+            blocks = groups(records, label, sites);
+            train = blocks.train;
             test = blocks.test;
-            
+
         } else {
             blocks = choices.groups() != null
                     ? BlockSplit.groups(name, choices.groups(), ids.get(0), sites, options.seed())
@@ -240,25 +241,38 @@ test = blocks.test;
         return Arrays.stream(found).allMatch(client -> client >= 0) ? found : new double[0];
     }
 
-/** The latest rows of each site; those of each class there if the classes took turns, or some came late. */
-private BlockSplit latest(TypedColumn label, int[] sites) {
-BlockSplit blocks = BlockSplit.latest(name, time.ranks(), sites);
-if (!label.isSorted() && isFair(blocks, label)) return blocks;
-Map<List<Integer>, Integer> strata = new HashMap<>();
-return BlockSplit.latest(name, time.ranks(), IntStream.range(0, rows).map(row -> strata.computeIfAbsent(List.of(sites[row], (int) label.values[row]), first -> strata.size())).toArray());
-}
+    /** The latest rows of each site; those of each class there if the classes took turns, or some came late. */
+    private BlockSplit latest(TypedColumn label, int[] sites) {
+        BlockSplit blocks = BlockSplit.latest(name, time.ranks(), sites);
+        if (!label.isSorted() && isFair(blocks, label)) return blocks;
+        Map<List<Integer>, Integer> strata = new HashMap<>();
+        return BlockSplit.latest(
+                name,
+                time.ranks(),
+                IntStream.range(0, rows)
+                        .map(row -> strata.computeIfAbsent(
+                                List.of(sites[row], (int) label.values[row]), first -> strata.size()))
+                        .toArray());
+    }
 
-/** Whole groups, joined where they share a record. If that leaves a site or many test rows' classes untrained, the user has to choose. */
-private BlockSplit groups(int[] records, TypedColumn label, int[] sites) {
-BlockSplit blocks = BlockSplit.groups(name, choices.groups(), GroupColumn.joined(ids.get(0), records), sites, options.seed());
-boolean idleSite = IntStream.of(blocks.train).map(row -> sites[row]).distinct().count() < IntStream.of(sites).distinct().count();
-if (idleSite || !isFair(blocks, label))
-report.doubt(name + " needs a choice of its test rows, since holding out some values of " + Cells.shown(choices.groups()) + " leaves " + (idleSite ? "a site" : "their classes")
- + " without training rows; call " + Cells.call("holdOutGroups", choices.groups()) + " to test on new ones all the same, or else holdOutRandom(true)");
-return blocks;
-}
+    /** Whole groups, joined where they share a record. If that leaves a site or many test rows' classes untrained, the user has to choose. */
+    private BlockSplit groups(int[] records, TypedColumn label, int[] sites) {
+        BlockSplit blocks = BlockSplit.groups(
+                name, choices.groups(), GroupColumn.joined(ids.get(0), records), sites, options.seed());
+        boolean idleSite =
+                IntStream.of(blocks.train).map(row -> sites[row]).distinct().count()
+                        < IntStream.of(sites).distinct().count();
+        if (idleSite || !isFair(blocks, label))
+            report.doubt(name + " needs a choice of its test rows, since holding out some values of "
+                    + Cells.shown(choices.groups()) + " leaves " + (idleSite ? "a site" : "their classes")
+                    + " without training rows; call " + Cells.call("holdOutGroups", choices.groups())
+                    + " to test on new ones all the same, or else holdOutRandom(true)");
+        return blocks;
+    }
 
-private static boolean isFair(BlockSplit blocks, TypedColumn label) { return 4 * untrained(blocks.train, blocks.test, label).length <= blocks.test.length; }
+    private static boolean isFair(BlockSplit blocks, TypedColumn label) {
+        return 4 * untrained(blocks.train, blocks.test, label).length <= blocks.test.length;
+    }
 
     /** The test rows whose class no training row has. */
     private static int[] untrained(int[] train, int[] test, TypedColumn label) {

@@ -50,8 +50,12 @@ public final class NewRows {
         CellFormat format = reader.format;
         reader.correct(table, report);
         if (search != null) dependences = search.afterCorrections();
-// Such a dependence is the cause of any odd numbers, and the caller names it.
-float[] rows = encoding.features(table, format, dependences.stream().anyMatch(RowDependence::unusual) ? Map.of() : reader.ranges, report);
+        // Such a dependence is the cause of any odd numbers, and the caller names it.
+        float[] rows = encoding.features(
+                table,
+                format,
+                dependences.stream().anyMatch(RowDependence::unusual) ? Map.of() : reader.ranges,
+                report);
         RowChoices windows = encoding.windows();
         if (windows == null) {
             features = rows;
