@@ -168,7 +168,9 @@ class RunInputsTest {
 
     @Test
     void aRunKeepsItsRowsIfAReaderNoLongerSkipsOne() throws IOException {
-        Csv csv = new Csv(write("t.csv", "x,label", 41, i -> i == 40 ? "Total,3" : "k" + i % 3 + "," + i % 7), "label").asWritten("x"); assertSurvivesCorrection(OldReaders.totalsByName(csv), csv);
+        Csv csv = new Csv(write("t.csv", "x,label", 41, i -> i == 40 ? "Total,3" : "k" + i % 3 + "," + i % 7), "label")
+                .asWritten("x");
+        assertSurvivesCorrection(OldReaders.totalsByName(csv), csv);
     }
 
     /** The forged checksum stands for a reader that made other numbers of the same cells. */

@@ -89,7 +89,11 @@ class SiteReadingTest {
         assertRefused(
                 "the decimal mark of x", planOf(study(new Csv(write(folder, rows(",", points)), "x")), folder), odd);
         PeerSetup plain = planOf(Experiment.complete(2).data(sample(points)), folder);
-assertTrue(assertThrows(IllegalArgumentException.class, () -> plain.atSite(0, SIZES, odd, null, null, false, ReaderRules.USUAL)).getMessage().contains("rescale(\"x\", 0.001) on the plan's table"));
+        assertTrue(assertThrows(
+                        IllegalArgumentException.class,
+                        () -> plain.atSite(0, SIZES, odd, null, null, false, ReaderRules.USUAL))
+                .getMessage()
+                .contains("rescale(\"x\", 0.001) on the plan's table"));
     }
 
     @Test

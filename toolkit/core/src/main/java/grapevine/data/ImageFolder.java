@@ -199,7 +199,7 @@ public record ImageFolder(
 
     @Override
     public Partition partition() {
-        return clients ? new ByClient() : Source.super.partition();
+        return clients ? new ByClient() : new Iid();
     }
 
     @Override

@@ -18,7 +18,8 @@ class NotesTest {
         System.setOut(new PrintStream(out, true, UTF_8));
         UserNotes.inNotebookIf(() -> inNotebook);
         try {
-            List<String> err = StandardError.linesOf(() -> Notes.print("a.csv", List.of("split", "warning: an id")));
+            List<String> err = StandardError.linesOf(
+                    () -> List.of("a.csv: split", "a.csv: warning: an id").forEach(UserNotes::print));
             return List.of(out.toString(UTF_8).lines().toList(), err);
         } finally {
             UserNotes.inNotebookIf(() -> false);

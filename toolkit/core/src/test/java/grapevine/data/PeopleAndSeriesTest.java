@@ -175,14 +175,17 @@ class PeopleAndSeriesTest {
         assertEquals(IntStream.range(0, 200).filter(i -> i % 100 >= 80).boxed().toList(), owners(data, data.test()));
     }
 
-    @Test void aPictureOfAnEarlierReleaseIsRepeatedWithItsOwnTestRows() {
-Path inputs = Path.of("src/test/resources/stored/0217b933/doubts/inputs");
-try (Run repeated = Run.from(inputs.resolve("patients.svg")); Run saved = Run.resume(inputs.resolveSibling("patients.run"))) {
-assertEquals(saved.value("loss"), repeated.value("loss"), 1e-6);
-}
-}
+    @Test
+    void aPictureOfAnEarlierReleaseIsRepeatedWithItsOwnTestRows() {
+        Path inputs = Path.of("src/test/resources/stored/0217b933/doubts/inputs");
+        try (Run repeated = Run.from(inputs.resolve("patients.svg"));
+                Run saved = Run.resume(inputs.resolveSibling("patients.run"))) {
+            assertEquals(saved.value("loss"), repeated.value("loss"), 1e-6);
+        }
+    }
 
-@Test void randomTestRowsContradictAnyOtherChoice() {
+    @Test
+    void randomTestRowsContradictAnyOtherChoice() {
         Csv random = new Csv("a.csv", "y").holdOutRandom(true);
         assertEquals(
                 "a table needs holdOutRandom or holdOutGroups, got both; leave one out",

@@ -153,7 +153,8 @@ public final class Text {
                 MethodType.methodType(wither.getParameterTypes()[0]).wrap().returnType();
         if (taken.isInstance(value)) return Optional.of(call + of(value) + ")");
         if (!(value instanceof List<?> list)) return Optional.empty();
-if (wither.getParameterCount() == 1) return Optional.of(call + join(list.stream()) + ")").filter(any -> wither.isVarArgs());
+        if (wither.getParameterCount() == 1)
+            return Optional.of(call + join(list.stream()) + ")").filter(any -> wither.isVarArgs());
         return Optional.of(list.stream()
                 .map(part -> Records.components((Record) part).values().stream()
                         .flatMap(parts -> parts instanceof List<?> some ? some.stream() : Stream.of(parts)))
