@@ -6,6 +6,7 @@ import grapevine.Judgement.Data;
 import grapevine.Judgement.Role;
 import grapevine.Judgement.Side;
 import grapevine.base.internal.UserNotes;
+import grapevine.base.internal.files.TextDecoder;
 import grapevine.base.internal.stored.Persistent;
 import grapevine.core.Records;
 import grapevine.core.WholeFile;
@@ -14,7 +15,6 @@ import grapevine.internal.stored.Corrections;
 import grapevine.internal.stored.VerifiedResults;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,15 +45,15 @@ final class JudgementFile {
         String damaged = "Judgement.from(file) needs a file that save(file) wrote, got " + file;
         try {
             Records.require(Files.size(file) <= LARGEST, damaged + ", which has more than " + LARGEST + " bytes");
-            String json = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-            Data data = SavedRuns.GSON.fromJson(json.replaceFirst("^\uFEFF", ""), Data.class);
+            String json = TextDecoder.text(file);
+            Data data = SavedRuns.GSON.fromJson(json, Data.class);
             Records.require(complete(data), damaged + ", which is damaged or something else");
             int revision = SavedRuns.GSON.fromJson(json, Header.class).revision();
             Corrections.note(revision, file, "run the claim")
                     .filter(note -> !VerifiedResults.lists(file, json))
                     .ifPresent(UserNotes::print);
             return new Judgement(data, List.of(), revision);
-        } catch (JsonParseException | NumberFormatException e) {
+        } catch (JsonParseException | NumberFormatException | TextDecoder.WrongEncoding e) {
             throw new IllegalArgumentException(damaged + ", which is damaged or something else", e);
         } catch (IOException e) {
             throw new UncheckedIOException(

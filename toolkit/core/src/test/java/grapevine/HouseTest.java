@@ -66,7 +66,13 @@ class HouseTest {
 
     @Test
     void graphKnowsOnlyLinearAlgebra() {
-        room("graph", "org.ejml..", "org.netlib..", "org.xml.sax..", "org.unbescape..")
+        room(
+                        "graph",
+                        "org.ejml..",
+                        "org.netlib..",
+                        "org.xml.sax..",
+                        "org.unbescape..",
+                        "org.apache.commons.io.function")
                 .check(HOUSE);
     }
 
@@ -119,7 +125,7 @@ class HouseTest {
                         "grapevine.graph..",
                         "ai.djl..",
                         "it.unimi.dsi.fastutil..",
-                        "org.apache.commons.csv..")
+                        "org.apache.commons.io.function")
                 .check(HOUSE);
     }
 

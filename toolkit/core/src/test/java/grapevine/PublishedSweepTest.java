@@ -225,7 +225,9 @@ class PublishedSweepTest {
         var row = new Measurement(1, 0, 0, 0, Map.of("@sum", new double[] {-2}));
         PublishedRuns.write(
                 List.of(new PublishedRuns.Entry("-x", "key", "", 0, 0, List.of(row), null, null, "")), file());
-        assertTrue(Files.readString(file()).matches("(?s).*,'@sum\n'-x,.*,-2.0\n"), Files.readString(file()));
+        assertTrue(
+                Files.readString(file()).matches("(?s).*,'@sum,cells.count\n'-x,.*,-2.0,9\n"),
+                Files.readString(file()));
         var read = new PublishedRuns(List.of(file()))
                 .find(StoredKey.of(KeyInputs.ofFunction("key", null)))
                 .findFirst()

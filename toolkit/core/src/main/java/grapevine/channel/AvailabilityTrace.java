@@ -61,7 +61,7 @@ public record AvailabilityTrace(String label, List<String> names, List<List<Doub
     /**
      * The trace in a file of intervals ({@code client,from,to}), of events ({@code time,client,event}), or of a 0 or 1
      * for each client and time step. Lines may come in any order, and intervals may overlap. Each client needs a line or
-     * a column; an interval without times is never online. A note says how the file was understood. It is read now, and
+     * a column; an interval without times is never online. {@link #readNotes} says how the file was understood. It is read now, and
      * a saved run contains its times.
      *
      * <p>An interval includes its start but not its end, and has no end if {@code to} is empty. Events are words such
@@ -74,8 +74,8 @@ public record AvailabilityTrace(String label, List<String> names, List<List<Doub
      *   <li>Under overlapping faults, a client is offline until all have ended.
      *   <li>The last event or time step holds from then on.
      *   <li>If the first cell of a matrix of 0 and 1 names neither time nor clients, labels such as {@code t0} are
-     *       times, and other words are clients. Without either, each line is a client.
-     *   <li>Three numeric columns without a header are intervals.
+     *       times, and other words are clients. Without either, the file is refused.
+     *   <li>Three numeric columns without a header are intervals, and are refused if the last has only 0 and 1.
      * </ul>
      *
      * @throws IllegalArgumentException if the file is missing or holds something else
@@ -88,6 +88,15 @@ public record AvailabilityTrace(String label, List<String> names, List<List<Doub
     /** As {@link #read(Path)}, by the file's name: {@code read("online.csv")}. */
     public static AvailabilityTrace read(String file) {
         return read(FileNames.path("read(file)", file));
+    }
+
+    /**
+     * How {@link #read(Path)} understands a file, and what it skips: a line for each decision.
+     *
+     * @throws IllegalArgumentException if the file is missing or holds something else
+     */
+    public static List<String> readNotes(Path file) {
+        return TraceReader.read(file).notes();
     }
 
     /** All times multiplied by a factor, such as {@code 1.0 / 60} for a trace in seconds and rounds of a minute. */

@@ -66,20 +66,19 @@ public record LinkMatrix(String label, List<String> names, List<List<Double>> va
 
     /**
      * The square matrix, single column or list of links ({@code from,to,latency}) in a file, with or without a header
-     * and names. Named clients are numbered in the order of their names, and a negative number is a gap. A note says how
-     * the file was understood. It is read now, and a saved run contains its values.
+     * and names. Named clients are numbered in the order of their names, and a negative number is a gap. {@link #readNotes} says how the file was understood. It is read now, and a saved run contains its values.
      *
-     * <p>An empty cell, 0, a dash or NaN is a gap too. The file may be compressed as {@code .gz}, and the values take 8
+     * <p>An empty cell, 0, a dash or NaN is a gap too. The file may be an Excel workbook or compressed as {@code .gz}, and the values take 8
      * bytes for each pair of clients, listed or not. Unclear files are read as follows:
      *
      * <ul>
      *   <li>Several values for a link give their median.
      *   <li>A link in one direction holds for both if no link has both directions. Otherwise the other direction is a
      *       gap.
-     *   <li>Three lines of three numbers are a matrix. For links, add the header {@code from,to,value}.
+     *   <li>Three lines of three numbers are a matrix, and are refused if they make sense as links too.
      *   <li>Fractions as names, with an empty first cell and an empty diagonal, are values without names. Write {@code
      *       site} into the first cell to keep them as names.
-     *   <li>{@code Oslo} beside {@code OSLO}, or a row {@code Total}, are clients of their own, with a warning.
+     *   <li>{@code Oslo} beside {@code OSLO} is refused. So is a row {@code Total}, unless it is last and has the sums.
      * </ul>
      *
      * @throws IllegalArgumentException if the file is missing or holds something else
@@ -92,6 +91,16 @@ public record LinkMatrix(String label, List<String> names, List<List<Double>> va
     /** As {@link #read(Path)}, by the file's name: {@code read("ping.csv")}. */
     public static LinkMatrix read(String file) {
         return read(FileNames.path("read(file)", file));
+    }
+
+    /**
+     * How a file is understood, and what is skipped: a line for each decision.
+     *
+     * @param column as for {@link #read(Path, String)}; null for {@link #read(Path)}
+     * @throws IllegalArgumentException if the file is missing or holds something else
+     */
+    public static List<String> readNotes(Path file, String column) {
+        return LinkMatrixReader.read(file, column).notes();
     }
 
     /**

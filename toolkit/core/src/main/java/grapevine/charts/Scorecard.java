@@ -1,5 +1,9 @@
 package grapevine.charts;
 
+import grapevine.base.internal.tables.CellFile;
+import grapevine.base.internal.tables.CellRow;
+import grapevine.base.internal.tables.CellText;
+import grapevine.base.internal.tables.TypedCell;
 import grapevine.charts.internal.csv.SpreadsheetCsv;
 import grapevine.charts.internal.render.Paper;
 import grapevine.core.ConfidenceInterval;
@@ -22,12 +26,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.commons.csv.CSVFormat;
-import org.apache.commons.csv.CSVParser;
-import tech.tablesaw.api.ColumnType;
 import tech.tablesaw.api.StringColumn;
 import tech.tablesaw.api.Table;
-import tech.tablesaw.io.csv.CsvReadOptions;
 
 /**
  * Compares the claims of a paper with the results here, in a CSV file: a notebook begins with the card that its last
@@ -47,8 +47,10 @@ public final class Scorecard {
     private static final List<String> WITH_ITEMS =
             List.of(SECTION, "data and model there", "data and model here", "claim", "paper", "here", "verdict");
 
-    /** Begins a card whose formulas are escaped. In a card without it, every apostrophe is part of the text. */
+    /** Tells Excel that the file is in UTF-8. */
     private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+    private static final int MEGABYTES = 64;
 
     private final Path file;
     private final Consumer<Table> afterSave;
@@ -83,8 +85,7 @@ public final class Scorecard {
     public Table saved() {
         if (!Files.exists(file)) return table(COLUMNS, List.of());
         try {
-            String csv = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-            return csv.startsWith(BYTE_ORDER_MARK) ? readEscaped(csv.substring(1)) : readPlain();
+            return read(new CellFile(file, "a scorecard", MEGABYTES));
         } catch (IOException e) {
             throw new UncheckedIOException("saved() needs a file that can be read, got " + file + ": " + e, e);
         }
@@ -104,42 +105,33 @@ public final class Scorecard {
         List<String> columns = saved.columnNames().subList(saved.columnIndex("claim"), saved.columnCount());
         List<List<String>> rows = new ArrayList<>();
         for (String claim : claims) {
-            Table found = saved.where(saved.stringColumn("claim").isEqualTo(claim));
+            Table found = saved.where(
+                    saved.stringColumn("claim").isEqualTo(TypedCell.of(claim).text()));
             if (found.isEmpty()) rows.add(List.of(claim, "", "", "not in the saved card"));
             for (var row : found) rows.add(columns.stream().map(row::getString).toList());
         }
         return table(columns, rows);
     }
 
-    private Table readEscaped(String csv) throws IOException {
-        try (CSVParser parser = CSVParser.parse(csv, CSVFormat.DEFAULT)) {
-            List<List<String>> rows = parser.stream()
-                    .map(row -> row.stream().map(SpreadsheetCsv::unescape).toList())
-                    .toList();
-            requireColumns(rows.isEmpty() ? List.of() : rows.get(0));
-            for (List<String> row : rows)
-                Records.require(
-                        row.size() == rows.get(0).size(),
-                        "saved() needs a file that save() wrote, got " + file + " with the row " + row);
-            return table(rows.get(0), rows.subList(1, rows.size()));
-        }
-    }
-
-    private Table readPlain() {
-        ColumnType[] texts = COLUMNS.stream().map(name -> ColumnType.STRING).toArray(ColumnType[]::new);
-        Table table = Table.read()
-                .usingOptions(CsvReadOptions.builder(file.toFile())
-                        .columnTypes(texts)
-                        .missingValueIndicator("")
-                        .tableName("claims"));
-        requireColumns(table.columnNames());
-        return table;
-    }
-
-    private void requireColumns(List<String> names) {
-        Records.require(
-                names.equals(COLUMNS) || names.equals(WITH_ITEMS),
-                "saved() needs a file that save() wrote, got " + file + " with the columns " + names);
+    private Table read(CellFile opened) throws IOException {
+        String needs = "saved() needs a file that save() wrote, got " + file;
+        List<CellRow> lines = opened.withHeader(SECTION).filled();
+        List<String> names = lines.isEmpty() ? List.of() : lines.get(0).used();
+        Records.require(names.equals(COLUMNS) || names.equals(WITH_ITEMS), needs + " with the columns " + names);
+        Records.require(opened.endsWithLine(), needs + ", which is cut within its last line");
+        List<List<String>> rows = lines.stream().skip(1).map(CellRow::cells).toList();
+        for (List<String> row : rows) Records.require(row.size() == names.size(), needs + " with the row " + row);
+        // In a card that has a formula without its apostrophe, every apostrophe is part of the text.
+        boolean escaped = rows.stream().flatMap(List::stream).allMatch(cell -> SpreadsheetCsv.escape(
+                        SpreadsheetCsv.unescape(cell))
+                .equals(cell));
+        return table(
+                names,
+                rows.stream()
+                        .map(row -> row.stream()
+                                .map(cell -> escaped ? SpreadsheetCsv.unescape(cell) : cell)
+                                .toList())
+                        .toList());
     }
 
     /**
@@ -196,8 +188,8 @@ public final class Scorecard {
     public Scorecard item(String section, String there, String here) {
         List<String> texts = Arrays.asList(section, there, here);
         Records.require(!texts.contains(null), "item(section, there, here) needs texts, got " + texts);
-        items.put(section, texts);
-        claims.keySet().removeIf(claim -> claim.get(0).equals(section) && written.contains(claim));
+        items.put(CellText.strip(section), asCells(texts));
+        claims.keySet().removeIf(claim -> claim.get(0).equals(CellText.strip(section)) && written.contains(claim));
         latest = "there: " + there + "; here: " + here;
         return this;
     }
@@ -214,10 +206,16 @@ public final class Scorecard {
     private Scorecard add(String call, String... cells) {
         List<String> row = Arrays.asList(cells);
         Records.require(!row.contains(null), call + " needs texts, got " + row);
+        row = asCells(row);
         claims.put(row.subList(0, 2), row);
         written.remove(row.subList(0, 2));
         latest = row.get(1) + ": " + row.get(4) + "; " + row.get(3);
         return this;
+    }
+
+    /** The texts as a file gives them back. */
+    private static List<String> asCells(List<String> texts) {
+        return texts.stream().map(text -> TypedCell.of(text).text()).toList();
     }
 
     /** The claims by item, of which only the first row has the data and the models. */

@@ -5,25 +5,16 @@ import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import grapevine.core.internal.NpyHeader;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.Channels;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.apache.commons.io.IOUtils;
 
 /** NumPy's file format for one array. Only plain numbers are read, never pickled objects. */
 final class Npy {
-    private static final byte[] MAGIC = NpyHeader.START.getBytes(StandardCharsets.ISO_8859_1);
-    private static final Pattern HEADER = Pattern.compile("\\{'descr': '([<=|]?[a-z]\\d)', 'fortran_order': False,"
-            + " 'shape': \\(((?:\\d{1,9}, ?)*(?:\\d{1,9})?)\\),? ?\\} *\n");
-
     private Npy() {}
 
     static void write(NDArray array, OutputStream out) throws IOException {
@@ -38,17 +29,11 @@ final class Npy {
      * @param most the most bytes that it may have; larger arrays are rejected before memory is allocated
      */
     static NDArray read(String name, InputStream in, long most, NDManager manager) throws IOException {
-        DataInputStream start = new DataInputStream(in);
-        if (!Arrays.equals(MAGIC, start.readNBytes(MAGIC.length))) throw notNumbers(name);
-        int length = Short.toUnsignedInt(Short.reverseBytes(start.readShort()));
-        String header = new String(start.readNBytes(length), StandardCharsets.US_ASCII);
-        Matcher parts = HEADER.matcher(header);
-        if (!parts.matches()) throw notNumbers(name + " with the header " + header.strip());
-        Shape shape = new Shape(Arrays.stream(parts.group(2).split(", ?"))
-                .filter(size -> !size.isEmpty())
-                .mapToLong(Long::parseLong)
-                .toArray());
-        DataType type = type(name, parts.group(1));
+        NpyHeader header = NpyHeader.read(in, (needs, got) -> notNumbers(name));
+        if (!header.type().matches("[<=|][a-z]\\d") || header.fortran())
+            throw notNumbers(name + " with the header " + header.text());
+        Shape shape = new Shape(header.shape().stream().mapToLong(size -> size).toArray());
+        DataType type = type(name, header.type());
         double bytes = type.getNumOfBytes(); // a double, since a forged shape may claim more than a long can hold
         for (long size : shape.getShape()) bytes *= size;
         ByteBuffer numbers = manager.allocateDirect(bytes > most ? 0 : (int) bytes);

@@ -153,7 +153,7 @@ public record MixingMatrix(String name, Topology topology, double[][] weights) i
      *
      * <pre>{@code Experiment.on(Topology.read(file)).mixing(MixingMatrix.read(file))}</pre>
      *
-     * <p>Row i belongs to the client that receives. Rounded weights are corrected with a note, so that they sum to 1.
+     * <p>Row i belongs to the client that receives. Rounded weights are corrected, so that they sum to 1.
      *
      * <p>Rounding may have moved the sums by up to 0.025, and the matrix may have 2,000 clients.
      *

@@ -1,6 +1,5 @@
 package grapevine.graph;
 
-import grapevine.base.internal.UserNotes;
 import grapevine.base.internal.files.FileLabels;
 import grapevine.base.internal.files.FileNames;
 import grapevine.base.internal.stored.Added;
@@ -295,10 +294,8 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
      *
      * <ul>
      *   <li>Three lines of three numbers are weighted links if each line links two different whole numbers. Otherwise
-     *       they are a matrix if that is binary, symmetric, stochastic or zero on the diagonal. A header, or names of
-     *       rows and columns, decides.
-     *   <li>A first line such as {@code 5 6} holds the counts of clients and links if it fits them, but is a link if it
-     *       has fewer links than clients. Put the header {@code source target} above a link, or # before the counts.
+     *       they are a matrix if that is binary, symmetric, stochastic or zero on the diagonal. Lines that make sense in both ways are refused; a header, or names of rows and columns, decides.
+     *   <li>A first line such as {@code 5 6} holds the counts of clients and links if it fits them, and is refused if it can be a link too. Put the header {@code source target} above a link, or # before the counts.
      *   <li>The first line {@code 0,1} is pandas' header if the clients below it have names, and otherwise a link.
      *   <li>In a matrix with one-way links, a row sends to the columns. Transpose it for the other reading.
      *   <li>A triangular matrix has links that go both ways, unless you call {@code readDirected}.
@@ -343,13 +340,21 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
         return readNames(FileNames.path("readNames(file)", file));
     }
 
+    /**
+     * How {@link #read} understands a file, and what it skips: a line for each decision.
+     *
+     * @throws IllegalArgumentException if the file is missing or no graph
+     */
+    public static List<String> readNotes(Path file) {
+        return GraphFile.read(file, false, NamedGraph::notes);
+    }
+
     private static Topology fromFile(String call, Path file, boolean directed) {
         return GraphFile.read(file, directed, graph -> fromFile(call, file, graph));
     }
 
-    /** Prints the reader's notes. */
     static Topology fromFile(String call, Path file, NamedGraph graph) {
-        graph.notes().forEach(UserNotes::print);
+
         return new Topology(GraphFile.label(call + "(Path.of(", file, "))"), graph.neighbors(), 0, graph.names());
     }
 

@@ -39,21 +39,25 @@ class NetworkLayoutsTest {
 
     /** Asserts the values, and gives the notes. */
     private String matrix(Object values, String text) {
-        return ""
-                + StandardError.linesOf(() -> assertEquals(
+        assertEquals(
+                List.of(),
+                StandardError.linesOf(() -> assertEquals(
                         plain(values),
                         plain(assertDoesNotThrow(() -> LinkMatrix.read(file(text)), text)
                                 .values()),
-                        text));
+                        text)));
+        return "" + LinkMatrix.readNotes(file(text), null);
     }
 
     private String trace(Object changes, String text) {
-        return ""
-                + StandardError.linesOf(() -> assertEquals(
+        assertEquals(
+                List.of(),
+                StandardError.linesOf(() -> assertEquals(
                         plain(changes),
                         plain(assertDoesNotThrow(() -> AvailabilityTrace.read(file(text)), text)
                                 .changes()),
-                        text));
+                        text)));
+        return "" + AvailabilityTrace.readNotes(file(text));
     }
 
     private static String plain(Object rows) {
@@ -148,7 +152,9 @@ class NetworkLayoutsTest {
                             + join(steps, "/", step).replace("1", "True").replace("0", "False"),
                     join(steps, ",", t -> "round_" + t) + "/" + join(n, "/", client),
                     shuffled(random, n, i -> "n" + i + "," + client.apply(i)),
-                    join(n, "/", i -> join(steps, " ", t -> numpy(on[t * n + i]))))) trace(truth, text);
+                    "client " + join(steps, " ", t -> "" + t) + "/"
+                            + join(n, "/", i -> i + " " + join(steps, " ", t -> numpy(on[t * n + i])))))
+                trace(truth, text);
         }
     }
 
@@ -158,10 +164,8 @@ class NetworkLayoutsTest {
         has("their median (1 link)", matrix("[[0, 2], [7, 0]]", "a,b,90/a,b,1/a,b,-1/a,b,2/b,a,7"));
         has("holds for both", matrix("[[0, 5, 7], [5, 0, 6], [7, 6, 0]]", "from,to,ms/0,1,5/1,2,6/2,0,7"));
         has("a gap in the other (1 link)", matrix("[[0, 1, 3], [2, 0, 0], [0, 0, 0]]", "a,b,1/b,a,2/a,c,3"));
-        has(
-                "warning: these lines are read as a matrix",
-                matrix("[[0, 1, 5], [1, 2, 6], [2, 0, 7]]", "0,1,5/1,2,6/2,0,7"));
-        has("warning: the columns are read as receivers", matrix("[[4, 5], [6, 7]]", "device,cpu,up/0,4,5/1,6,7"));
+        has("may be a matrix or links; for links, add the header", noMatrix("0,1,5/1,2,6/2,0,7"));
+        has("call LinkMatrix.read(file, column), and for a matrix", noMatrix("device,cpu,up/0,4,5/1,6,7"));
         matrix("[[0, 5], [7, 0]]", ",source,target/source,0,5/target,7,0");
         matrix("[[0, 4, 5], [6, 0, 7], [8, 9, 0]]", "# sender by receiver/0 4 5/6 0 7/8 9 0");
     }
@@ -176,9 +180,11 @@ class NetworkLayoutsTest {
                 "until all have ended",
                 trace("[[0, 1, 4]]", "a,1,fault_start/a,2,fault_start/a,3,fault_end/a,4,fault_end"));
         has("a line is a time step, from 60 to 120", trace("[[60, 120], [120]]", ",a,b/60,1,0/120,0,1"));
-        has("warning: the file does not say which axis is time", trace("[[0, 2], [1]]", "1,1,0,0/0,1,1,1"));
-        has("warning: the columns are read as client, from, to", trace("[[0, 1], []]", "0,0,1/1,1,1"));
-        has("are read in the same unit", trace("[[1, 9]]", "client,start_days,end_hours/a,1,9"));
+        has("line 1 needs to say which axis is time", noTrace("1,1,0,0/0,1,1,1"));
+        has("for intervals, add the header client,from,to", noTrace("0,0,1/1,1,1"));
+        has("one unit of time, got days and hours", noTrace("client,start_days,end_hours/a,1,9"));
+        has("one unit of time, got d and h", noTrace("client,from,to/,[d],[h]/a,1,9"));
+        trace("[[1, 9]]", "client,start_at,end_time/a,1,9");
         trace("[[1, 9]]", "# start to end/a 1 9");
     }
 
@@ -229,35 +235,36 @@ class NetworkLayoutsTest {
 
     @Test
     void pythonsFormatsAreNamedWithTheirConversion() {
-        has(
-                "got JSON; in Python, run data = json.load(open(file, \"rb\"));"
-                        + " pandas.DataFrame(data).to_csv(\"converted.csv\", index=False)",
-                noTrace("[/ {\"time\": 1}]"));
-        has("header=False", noMatrix("[[0, 1],/[1, 0]]"));
-        has("from_dict", noMatrix("{\"a\": {\"b\": 1}}"));
-        has("got JSON Lines", noTrace("{\"t\": 1}/{\"t\": 2}"));
+        for (String json :
+                List.of("[/ {\"time\": 1}]", "[[0, 1],/[1, 0]]", "{\"a\": {\"b\": 1}}", "{\"t\": 1}/{\"t\": 2}"))
+            has("got JSON or a printed array; in Python, run pandas.read_json(file)", noTrace(json));
         has("index_label=\"step\"", noTrace("{\"metadata\": {\"gap_seconds\": 9}, \"data\": [0]}"));
-        has("own[\"active\"]", noTrace("{\"1\": {\"inactive\": [2], \"finish_time\": 3, \"active\": [1]}}"));
-        has("got a NumPy array (npy); in Python, run data = numpy.load(", noTrace("\u0093NUMPY"));
-        has("if you trust it, in Python, run data = pandas.read_pickle(file)", noMatrix("\u0080\u0003}"));
+        has("own[\"active\"]", noTrace("\u0080\u0003} inactive finish_time"));
+        has("got a NumPy array (npy); in Python, run pandas.DataFrame(numpy.load(", noTrace("\u0093NUMPY"));
+        has("if you trust it, in Python, run pandas.read_pickle(file)", noMatrix("\u0080\u0003}"));
     }
 
     @Test
-    void damageThatLeavesAFileReadableGetsAWarning() {
-        has("warning: line 2 begins with a spreadsheet's error", trace("[[0]]", "0,add,a/#REF!,remove,a"));
-        has("warning: the time steps are out of order", trace("[[1.2, 60]]", "time,a/0,0/60,0/1.200,1"));
-        has("only a row or only a column: b, c", matrix("[[0, 1, 0], [0, 0, 0], [2, 0, 0]]", ",a,b/a,0,1/c,2,0"));
-        has("**Oslo** and Oslo", matrix("[[1], [2]]", "**Oslo**,1/Oslo,2"));
+    void whatHasOneSafeReadingIsRead() {
+        trace("[[30, 60]]", "time,a/0,0/60,0/30,1");
+        has("only a row or only a column has gaps", matrix("[[0, 1, 0], [0, 0, 0], [2, 0, 0]]", ",a,b/a,0,1/c,2,0"));
+        has("skipped totals in line 3", matrix("[[1], [2]]", "a,1/b,2/Total,3"));
+        has("skipped a footnote in line 3", matrix("[[1], [2]]", "a,1/b,2/```"));
+        matrix("[[1], [2]]", "10.1.1.11,1/10.1.11.1,2");
+        matrix("[[1], [2]]", "Anna,1/Max,2");
+        matrix("[[0, 1200.5], [2.5, 0]]", "Link;;Value/from;to;rtt/a;b;1.200,5/b;a;2,5");
+        for (String title : List.of("", "Pings of May/", "Pings of May;;/", "Exported;2024-05-01//"))
+            for (String units : List.of("", ";;[ms]/", ";;ms/"))
+                for (String end : List.of("", "/Total;;4", "//Source: our own pings", "/from;to;rtt"))
+                    matrix("[[0, 1.5], [2.5, 0]]", title + "from;to;rtt/" + units + "a;b;1,5/b;a;2,5" + end);
     }
 
     @Test
-    void strayRowsThatBecomeClientsGetAWarning() {
-        has(
-                "warning: similar names are read as different clients: OSLO and Oslo",
-                trace("[[2], [0, 1]]", "Oslo,0,1/OSLO,2,"));
-        has("Oslo and Oslo.", matrix("[[1], [2]]", "Oslo,1/Oslo.,2"));
-        has("read as a client: Total", matrix("[[3], [1], [2]]", "a,1/b,2/Total,3"));
-        has("read as a client: ```", matrix("[[0], [1], [2]]", "a,1/b,2/```"));
-        assertEquals(-1, matrix("[[1], [2]]", "10.1.1.11,1/10.1.11.1,2").indexOf("warning"));
+    void strayRowsThatWouldBecomeClientsAreRefused() {
+        has("line 2 needs a value, got the error #REF!", noTrace("0,add,a/#REF!,remove,a"));
+        has("line 1 needs one spelling for each client, got Oslo beside OSLO", noTrace("Oslo,0,1/OSLO,2,"));
+        has("Oslo beside **Oslo**", noMatrix("**Oslo**,1/Oslo,2"));
+        has("Oslo. beside Oslo", noMatrix("Oslo,1/Oslo.,2"));
+        has("line 3 needs the name of a client, got Total", noMatrix("a,1/b,2/Total,4"));
     }
 }

@@ -64,7 +64,7 @@ class ArffTest {
                 @attribute label {0.5, 1.5}
                 @inputs day, at, x, land
                 @data
-                "01/02/1970 12", 1970-01-01T06:00:00, 1, NA, 0.5, {2}
+                "01/02/1970 12", 1970-01-01T06:00:00, 1, NA, 0.5, {1}
                 "02/01/1970 00", 1970-01-03T00:00:00, 4, EU, 1.5
                 """);
         assertArrayEquals(new double[] {1.5, 31}, values(arff, "day"));
@@ -72,7 +72,6 @@ class ArffTest {
         assertArrayEquals(new double[] {1, 0}, values(arff, "land=NA"));
         Dataset data = arff.test(arff.file()).read();
         assertEquals(List.of("0.5", "1.5"), data.classes());
-        assertTrue(data.notes().contains("warning: the weights of rows are ignored, the first in line 9"));
     }
 
     @Test
@@ -83,6 +82,10 @@ class ArffTest {
             {"1,3,'no", "a closing quote, got no; write a quote within a value as \\'"},
             {"{3 1}", "a new index from 0 to 2, or }, got 3; correct the row"},
             {"{0 1", "a new index from 0 to 2, or }, got none; correct the row"},
+            {
+                "1,3,no,{2}",
+                "a row without a weight, since all rows count alike, got {2}; remove the weights, or repeat each row as often as its weight says"
+            },
             {"1,3,no}", "to end after its values, got }; correct the row"}
         };
         for (String[] one : cases) assertEquals("t.arff line 8 needs " + one[1], refusal(arff(HEADER + one[0])));

@@ -185,7 +185,7 @@ class CsvTest {
         assertArrayEquals(
                 plain.train().features(), new Csv(old, "kind").load().train().features());
         assertMessage(
-                "old.csv needs text in UTF-8, got other bytes; call charset(name) with its encoding",
+                "old.csv line 2 needs text in UTF-8, got other bytes; save it in UTF-8, or call charset(name) with its encoding",
                 () -> new Csv(old, "kind").charset("UTF-8").load());
     }
 }

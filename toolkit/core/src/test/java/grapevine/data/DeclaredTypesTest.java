@@ -342,14 +342,12 @@ class DeclaredTypesTest {
     }
 
     @Test
-    void wordsThatDifferOnlyInSurroundingSpacesAreNamed() throws IOException {
+    void spacesAroundADeclaredWordDoNotCount() throws IOException {
         String head = "@relation r\n@attribute x real\n@attribute label {a,'a ',b}\n@data\n";
-        String warning = "warning: \"a\" and \"a \" in label are read as one, since spaces around a text do not count";
-        assertTrue(file("t.arff", head + "1,a\n2,'a '\n3,b\n".repeat(4) + "4,b\n5,a\n")
-                .read()
-                .notes()
-                .contains(warning));
-        assertTrue(json(i -> "'x':" + i * 7 % 30 + ".5,'label':'" + cycle(i, "a ", "b ") + "'").read().notes().stream()
-                .noneMatch(note -> note.contains("warning")));
+        assertEquals(
+                List.of("a", "b"),
+                file("t.arff", head + "1,a\n2,'a '\n3,b\n".repeat(4) + "4,b\n5,a\n")
+                        .read()
+                        .classes());
     }
 }

@@ -79,7 +79,7 @@ class HostileTablesTest {
 
     @Test
     void badFilesAreNamed() throws Exception {
-        String quotes = "own.csv needs quotes that open and close around a field, got ";
+        String quotes = "own.csv line 2 needs quotes that open and close around a field, got ";
         String label = "own.csv line 1 needs the label column kind and at least one other, got ";
         refused(label + "[]", "");
         refused(label + "[]", "\n\n\n");
@@ -91,12 +91,10 @@ class HostileTablesTest {
         refused("own.csv line 1 needs columns of different names, got [x, kind, kind]", "x,kind,kind\n1,a,b\n");
         refused("own.csv line 2 needs UTF-8 text in kind, got a\0b", "x,kind\n1,a\0b\n");
         refused(
-                quotes
-                        + "(startline 2) EOF reached before encapsulated token finished; correct them, or call quotes(false) if they are text",
+                quotes + "a quote that never closes; correct them, or call quotes(false) if they are text",
                 "length,kind\n1,\"a\n2,b\n");
         refused(
-                quotes
-                        + "Invalid character between encapsulated token and delimiter at line: 2; correct them, or call quotes(false) if they are text",
+                quotes + "text after a closing quote in line 2; correct them, or call quotes(false) if they are text",
                 "length,kind\n1,\"a\"b\n");
         String utf16 = new String("length,kind\n1,a\n".getBytes(StandardCharsets.UTF_16BE), StandardCharsets.UTF_8);
         refused("own.csv needs at least 2 different labels in kind, got [a]", utf16);

@@ -315,7 +315,8 @@ class SiteTablesTest {
                 "size,x,label",
                 40,
                 i -> (i == 4 ? "\"big" : i == 14 ? "12\"" : "small") + "," + plain(i));
-        assertTrue(warnings(new Csv(commas, "label")).get(0).startsWith("warning: quotes join lines 6 to 16"));
+        assertTrue(refusal(new Csv(commas, "label"))
+                .contains("got quotes that join lines 6 to 16, which look like rows; call quotes(false)"));
         assertEquals(32, new Csv(commas, "label").quotes(false).load().train().size());
     }
 

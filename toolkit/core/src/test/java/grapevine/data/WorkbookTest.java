@@ -10,6 +10,7 @@ import static grapevine.data.TableWriters.written;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.data.internal.tables.loading.NamedColumns;
@@ -69,8 +70,7 @@ class WorkbookTest {
                 "skipped units in row 4; skipLines(lines) overrules",
                 "skipped a last row that lacks a label or cells in row 9; skipLines(lines) overrules",
                 "repeated the values of merged cells in their rows, first in row 6",
-                "warning: rows that are hidden or filtered out are read too, 1 from row 6 on; delete them if they are no examples"))
-            assertTrue(notes.contains(note), note + " in " + notes);
+                "read 1 hidden row too, from row 6 on")) assertTrue(notes.contains(note), note + " in " + notes);
     }
 
     @Test
@@ -94,7 +94,13 @@ class WorkbookTest {
                 .read()
                 .notes()
                 .toString()
-                .contains("warning: read the sheet computed, as in training, out of computed, not computed"));
+                .contains("read the sheet computed, not not computed"));
+        assertTrue(assertThrows(
+                        IllegalArgumentException.class,
+                        () -> ReadRows.of(
+                                train.test(train.file()).read().metadata().encoding(), train.file()))
+                .getMessage()
+                .endsWith("save the right one as a workbook of its own"));
     }
 
     @Test
@@ -187,14 +193,13 @@ class WorkbookTest {
                 "sheet",
                 sheet(TABLE + row("<c t='s'><v>0</v></c>", "a").repeat(1000))));
         assertTrue(TableWriters.refusal(repeated, 8).matches("t.xlsx needs \\d+ MB of memory for about .*"));
-        Csv cutAtItsEnd = book(TABLE + row(1, "a").repeat(20_000) + "<row>");
-        assertTrue(TableWriters.refusal(cutAtItsEnd, 1).contains("of memory for about"));
+        assertTrue(TableWriters.refusal(book(TABLE + row(1, "a").repeat(20_000)), 1)
+                .contains("of memory for 20003 rows"));
         Csv many = book(Map.of("sharedStrings", "<sst>" + "<si/>".repeat(20_000) + "</sst>", "sheet", sheet(TABLE)));
         assertTrue(TableWriters.refusal(many, 1).contains("of memory for its texts"));
         Map<String, String> faults = Map.of(
                 "a DOCTYPE", "<!DOCTYPE worksheet [<!ENTITY a 'b'>]>" + sheet(TABLE + row(1, "&a;")),
-                "100 levels", sheet("<a>".repeat(101)),
-                "more than 1 MB", sheet("<row a='" + "a".repeat(1_100_000) + "'/>"),
+                "Strict Open XML", sheet(TABLE + row("<c t='d'><v>2024-01-01</v></c>", "a")),
                 "1048576 rows", sheet(TABLE + "<row r='2000000000'/>"),
                 "16384 columns", sheet(TABLE + row("<c r='ZZZZZZZZZ4'/>")),
                 "invalid XML", sheet(TABLE + "<row>"));

@@ -174,6 +174,21 @@ class GraphFileTest {
     }
 
     @Test
+    void aTableOfLinksIsReadAsAnyTable() throws IOException {
+        for (String text : List.of(
+                "source,target,note\nA,B,\"leased\nsince May,renewed yearly\"\nB,C,\nC,A,new",
+                "source,target,tags\nA,B,x;y\nB,C,y;z\nC,A,x;z",
+                "Links of May\nsource;target;km\n;;[km]\nA;B;1,5\nB;C;2,5\nC;A;3\nTotal;;7\n\nSource: a map",
+                "A;B;1,5\nB;C;2,5\nC;A;3")) {
+            assertEquals(List.of("A", "B", "C"), Topology.readNames(file(text)), text);
+            assertEquals(Topology.ring(3).neighbors(), Topology.read(file(text)).neighbors(), text);
+        }
+        assertTrue(Topology.readNotes(file("Links\nA,B\nB,C")).contains("g: skipped a title in line 1"));
+        assertTrue(refusal(() -> Topology.read(file("source,target,note\nA,B,\"new\nB,C,old\nC,A,5\"")))
+                .contains("quotes that join lines 2 to 4"));
+    }
+
+    @Test
     void aGraphAndATableNumberTheSameNamesAlike() throws IOException {
         List<String> sites = List.of("Zug", "s", "s-b", "s2", "s10");
         Path files = Files.createDirectory(folder.resolve("sites"));

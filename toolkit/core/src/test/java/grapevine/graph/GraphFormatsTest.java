@@ -147,25 +147,24 @@ class GraphFormatsTest {
         assertEquals(TRIANGLE, neighbors("0 1 0.5\n1 2 0.5\n2 0 0.5"));
         assertEquals(TRIANGLE, neighbors("source,target,weight\n0,1,1\n1,2,1\n2,0,1"));
         String both = "0 1 2\n1 2 3\n2 3 4";
-        assertEquals(Topology.grid(1, 4).neighbors(), neighbors(both));
-        assertHas("the three lines are read as links with weights; if they are a matrix", notes(both));
+        assertHas("three lines that may be a matrix or links with weights", refusal(() -> neighbors(both)));
+        assertEquals(Topology.grid(1, 4).neighbors(), neighbors("source target weight\n" + both));
         assertEquals(TRIANGLE, neighbors(",a,b,c\na,0,1,2\nb,1,2,3\nc,2,3,4"));
         assertEquals(Topology.grid(1, 3).neighbors(), neighbors("0 1\n1 2"));
     }
 
     @Test
-    void aFirstLineCountsIfTheOthersFitAndDoubtsAreWarnedOf() throws IOException {
+    void aFirstLineCountsIfTheOthersFitAndDoubtsAreRefused() throws IOException {
         String ring = "1 2\n2 3\n3 4\n4 5\n5 1\n";
         assertEquals(5, neighbors("5 6\n" + ring + "1 3").size());
-        assertHas("warning: line 1 is read as the counts of 5 clients and 6 links", notes("5 6\n" + ring + "1 3"));
+        assertHas("line 1 is read as the counts of 5 clients and 6 links", notes("5 6\n" + ring + "1 3"));
         assertEquals(6, neighbors("source target\n5 6\n" + ring + "1 3").size());
         assertEquals(6, neighbors("5 6\n" + ring).size());
         assertEquals(TRIANGLE, neighbors("3 3\na b\nb c\nc a"));
-        assertEquals(Topology.grid(1, 4).neighbors(), neighbors("3 2\n2 1\n1 0"));
-        assertHas("warning: line 1 is read as a link, though it also fits as the counts", notes("3 2\n2 1\n1 0"));
-        assertHas("warning: line 1 is read as a link, since 5 lines follow", notes("5 9\n" + ring));
+
         String path = IntStream.range(0, 29).mapToObj(i -> i + " " + (i + 1)).collect(joining("\n"));
-        assertHas("warning: line 1 is read as a link, since 29 lines follow", notes("30 9\n" + path));
+        for (String doubtful : List.of("3 2\n2 1\n1 0", "5 9\n" + ring, "30 9\n" + path))
+            assertHas("line 1 that may be a link or the counts of", refusal(() -> neighbors(doubtful)));
     }
 
     @Test
@@ -209,8 +208,7 @@ class GraphFormatsTest {
                         Map.entry("*Vertices 2\n1 a\n2 b\n*Edges\n1 2", "got Pajek"),
                         Map.entry("{\"nodes\": []}", "got JSON"),
                         Map.entry("c made up\np edge 2 1\ne 1 2", "got DIMACS"),
-                        Map.entry("PK\3\4 arr_0.npy", "got a NumPy archive (npz)"),
-                        Map.entry("PK\3\4 [Content_Types].xml", "got an Excel workbook (xlsx)"),
+                        Map.entry("PK\3\4 [Content_Types].xml", "got a cut or damaged workbook or zip file"),
                         Map.entry("1 2 5\n2 1 3\n3 2 4\n4 3 5\n5 1 4", "an adjacency list"),
                         Map.entry("0 1 2 3\n1 0 2 3\n2 0 1 3\n3 0 1 2", "may be names or entries"),
                         Map.entry("0 1 5 17\n1 2 5 18\n2 3 5 19\n3 0 5 20", "may be a matrix or links"),

@@ -78,13 +78,6 @@ public final class ClientOrder {
         return IntStream.range(0, n).mapToObj(Integer::toString).toList();
     }
 
-    /** The end of a note on a file with these names; empty if they are the clients' numbers. */
-    static String note(List<String> names) {
-        return names.equals(numbers(names.size()))
-                ? ""
-                : "; in the order of their names, the clients are " + listed(names);
-    }
-
     public static String listed(List<String> names) {
         return names.stream().limit(LISTED).map(Quoted::of).collect(Collectors.joining(", "))
                 + (names.size() > LISTED ? " and " + (names.size() - LISTED) + " more" : "");

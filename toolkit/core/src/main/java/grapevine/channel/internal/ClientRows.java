@@ -6,5 +6,6 @@ import java.util.List;
  * A row of numbers for each client of a file.
  *
  * @param names empty if the file has none
+ * @param notes how the file was understood
  */
-public record ClientRows(List<String> names, List<List<Double>> rows) {}
+public record ClientRows(List<String> names, List<List<Double>> rows, List<String> notes) {}

@@ -1,7 +1,8 @@
 package grapevine.channel.internal;
 
 import grapevine.base.internal.files.NaturalOrder;
-import grapevine.channel.internal.CsvCells.Row;
+import grapevine.base.internal.tables.CellRow;
+import grapevine.base.internal.tables.CellText;
 import grapevine.core.Quoted;
 import java.util.HashMap;
 import java.util.List;
@@ -13,14 +14,14 @@ final class ClientTableReader {
     private ClientTableReader() {}
 
     /** The values in a column; null stands for the only one. */
-    static ClientRows read(CsvCells csv, String column) {
+    static ClientRows read(NetworkTable csv, String column) {
         Columns table = Columns.named(
                 csv, comment -> comment.cells().stream().anyMatch(cell -> LinkCells.isSpelling(cell, column)));
         table.requireFullLines();
         LinkCells cells = new LinkCells(csv);
         int client = clients(table), chosen = cells.column(table, column, Set.of(client));
         Map<String, double[]> values = new HashMap<>();
-        for (Row row : table.body())
+        for (CellRow row : table.body())
             if (values.put(csv.name(row, client), new double[] {cells.value(row, chosen)}) != null)
                 throw csv.error(
                         row,
@@ -36,9 +37,9 @@ final class ClientTableReader {
 
     /** Of region and device, it is the column that tells all lines apart. */
     private static int clients(Columns table) {
-        Row header = table.header();
+        CellRow header = table.header();
         int[] named =
-                table.where(k -> ColumnNames.isClient(header.cell(k)) || (k == 0 && table.mostly(0, CsvCells::isWord)));
+                table.where(k -> ColumnNames.isClient(header.cell(k)) || (k == 0 && table.mostly(0, CellText::isWord)));
         for (int k : named)
             if (table.cells(k).distinct().count() == table.body().size()) return k;
         if (named.length > 0) return named[0];

@@ -17,7 +17,7 @@ final class ColumnNames {
             + "|(round|step|slot|tick|epoch|iteration|(milli|micro|nano)?sec(ond)?|minute|hour|day|week)s?");
     private static final Pattern UNIT =
             Pattern.compile("[mnuµμ]?s|[mnu]secs?|millis|micros|nanos|mins?|h|hrs?|d|unix|utc|in|at|event|elapsed");
-    private static final Pattern MEASURE = Pattern.compile("[mnuµμ]?s|[mnu]?secs?|millis|micros|nanos|mins?|h|hrs?"
+    private static final Pattern MEASURE = Pattern.compile("[mnuµμ]?s|[mnu]?secs?|millis|micros|nanos|mins?|h|hrs?|d"
             + "|((milli|micro|nano)?second|minute|hour|day|week)s?|[kmg]?(bps|bits?|bytes?)|[kmg]i?b");
 
     private ColumnNames() {}

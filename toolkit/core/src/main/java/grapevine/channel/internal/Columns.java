@@ -1,6 +1,6 @@
 package grapevine.channel.internal;
 
-import grapevine.channel.internal.CsvCells.Row;
+import grapevine.base.internal.tables.CellRow;
 import grapevine.core.Quoted;
 import grapevine.core.internal.NumberText;
 import java.util.List;
@@ -14,20 +14,20 @@ import java.util.stream.Stream;
  *
  * @param header without cells if the columns have no names
  */
-record Columns(CsvCells csv, Row header, List<Row> body) {
+record Columns(NetworkTable csv, CellRow header, List<CellRow> body) {
     private static final int SAMPLE = 100; // lines that tell what a column holds
 
     /** The first line is the header, unless a comment is one that passes the test. */
-    static Columns named(CsvCells csv, Predicate<Row> isHeader) {
-        List<Row> all = csv.filled();
+    static Columns named(NetworkTable csv, Predicate<CellRow> isHeader) {
+        List<CellRow> all = csv.filled();
         return csv.commentAbove()
                 .filter(isHeader)
                 .map(comment -> new Columns(csv, comment, all))
                 .orElseGet(() -> new Columns(csv, all.get(0), all.subList(1, all.size())));
     }
 
-    static Columns nameless(CsvCells csv) {
-        return new Columns(csv, new Row(0, List.of()), csv.filled());
+    static Columns nameless(NetworkTable csv) {
+        return new Columns(csv, new CellRow(0, List.of()), csv.filled());
     }
 
     boolean hasHeader() {
@@ -37,7 +37,7 @@ record Columns(CsvCells csv, Row header, List<Row> body) {
     int width() {
         return hasHeader()
                 ? header.width()
-                : body.stream().mapToInt(Row::width).max().orElse(0);
+                : body.stream().mapToInt(CellRow::width).max().orElse(0);
     }
 
     int[] where(IntPredicate test) {
@@ -67,7 +67,7 @@ record Columns(CsvCells csv, Row header, List<Row> body) {
     void requireFullLines() {
         if (body.isEmpty()) throw csv.error("lines below its header", "none");
         int width = width();
-        for (Row row : body)
+        for (CellRow row : body)
             if (row.cells().size() < width || row.width() > width)
                 throw csv.error(
                         row, NumberText.count(width, "cell"), row.cells().size() + "; correct or remove this line");

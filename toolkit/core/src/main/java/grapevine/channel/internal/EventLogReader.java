@@ -1,6 +1,7 @@
 package grapevine.channel.internal;
 
-import grapevine.channel.internal.CsvCells.Row;
+import grapevine.base.internal.tables.CellRow;
+import grapevine.base.internal.tables.CellText;
 import grapevine.core.Quoted;
 import it.unimi.dsi.fastutil.doubles.DoubleArrayList;
 import java.util.ArrayList;
@@ -46,10 +47,10 @@ record EventLogReader(Columns table, int time, int client, int event) {
     private record Change(double time, int sign, boolean fault) {}
 
     /** Empty if the file is no such log. */
-    static Optional<EventLogReader> of(CsvCells csv) {
+    static Optional<EventLogReader> of(NetworkTable csv) {
         Columns nameless = Columns.nameless(csv);
         if (nameless.width() < 3) return Optional.empty();
-        boolean header = csv.filled().get(0).cells().stream().noneMatch(CsvCells::isNumber);
+        boolean header = csv.filled().get(0).cells().stream().noneMatch(CellText::isNumber);
         Columns named = Columns.named(csv, EventLogReader::namesClientAndTime);
         if (namesClientAndTime(named.header())) return Optional.of(byNames(named));
         Columns table = header
@@ -59,7 +60,7 @@ record EventLogReader(Columns table, int time, int client, int event) {
                 : nameless;
         int[] events = table.where(k -> table.mostly(k, EventLogReader::isEvent));
         if (events.length != 1) return Optional.empty();
-        int[] times = table.where(k -> table.mostly(k, cell -> CsvCells.isNumber(cell) || CsvCells.isDate(cell)));
+        int[] times = table.where(k -> table.mostly(k, cell -> CellText.isNumber(cell) || NetworkTable.isDate(cell)));
         if (table.width() != 3 || times.length != 1 || hasLength(table)) throw unclear(named);
         return Optional.of(new EventLogReader(table, times[0], 3 - times[0] - events[0], events[0]));
     }
@@ -68,7 +69,7 @@ record EventLogReader(Columns table, int time, int client, int event) {
         return Event.of(cell).isPresent();
     }
 
-    static boolean namesClientAndTime(Row header) {
+    static boolean namesClientAndTime(CellRow header) {
         return header.cells().stream().anyMatch(ColumnNames::isClient)
                 && header.cells().stream().anyMatch(ColumnNames::isTime);
     }
@@ -78,7 +79,7 @@ record EventLogReader(Columns table, int time, int client, int event) {
     }
 
     private static EventLogReader byNames(Columns table) {
-        Row header = table.header();
+        CellRow header = table.header();
         int[] times = table.where(k -> ColumnNames.isTime(header.cell(k)));
         int[] clients = table.where(k -> header.cell(k).equalsIgnoreCase("client"));
         if (clients.length == 0) clients = table.where(k -> ColumnNames.isClient(header.cell(k)));
@@ -105,25 +106,24 @@ record EventLogReader(Columns table, int time, int client, int event) {
     }
 
     Map<String, List<Double>> read() {
-        CsvCells csv = table.csv();
+        NetworkTable csv = table.csv();
         table.requireFullLines();
-        boolean states = isState(table.header().cell(event)) && table.mostly(event, CsvCells::isBit);
+        boolean states = isState(table.header().cell(event)) && table.mostly(event, NetworkTable::isBit);
         Map<String, List<Change>> logs = new HashMap<>();
-        for (Row row : table.body())
+        for (CellRow row : table.body())
             logs.computeIfAbsent(csv.name(row, client), name -> new ArrayList<>())
                     .add(change(row, states));
         csv.rule("a line is an event, with its time in " + table.shown(time) + " and its client in "
                 + table.shown(client)
                 + "; the state in " + table.shown(event) + (states ? ", where 1 is online," : "")
                 + " holds until the client's next event");
-        csv.noteUnit(table.header().cell(time));
         Map<String, List<Double>> online = new HashMap<>();
         logs.forEach((name, log) -> online.put(name, bounds(merged(name, log, states), states)));
         return online;
     }
 
-    private Change change(Row row, boolean states) {
-        CsvCells csv = table.csv();
+    private Change change(CellRow row, boolean states) {
+        NetworkTable csv = table.csv();
         double at = csv.time(row, time);
         if (states) return new Change(at, csv.bit(row, event) ? 1 : -1, false);
         Event kind = Event.of(row.cell(event))
@@ -154,7 +154,7 @@ record EventLogReader(Columns table, int time, int client, int event) {
     }
 
     private List<Double> bounds(List<Change> log, boolean states) {
-        CsvCells csv = table.csv();
+        NetworkTable csv = table.csv();
         Change first =
                 log.stream().filter(change -> change.sign() != 0).findFirst().orElse(log.get(0));
         boolean early = !states && (first.sign() < 0 || (first.sign() == 0 && first.fault()));

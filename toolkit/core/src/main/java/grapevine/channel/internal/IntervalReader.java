@@ -1,6 +1,7 @@
 package grapevine.channel.internal;
 
-import grapevine.channel.internal.CsvCells.Row;
+import grapevine.base.internal.tables.CellRow;
+import grapevine.base.internal.tables.CellText;
 import grapevine.core.Quoted;
 import grapevine.core.internal.NumberText;
 import it.unimi.dsi.fastutil.doubles.DoubleArrayList;
@@ -23,20 +24,20 @@ final class IntervalReader {
     private static final List<String> NEUTRAL = List.of("", "online", "available", "active", "session");
     private static final Pattern CAMEL = Pattern.compile("([a-z])([A-Z])"), NO_LETTERS = Pattern.compile("[^a-z]+");
 
-    private final CsvCells csv;
+    private final NetworkTable csv;
     private final Columns table;
     private final int client, from, to; // columns
 
-    IntervalReader(CsvCells csv) {
+    IntervalReader(NetworkTable csv) {
         this.csv = csv;
         Columns named = Columns.named(
                 csv,
                 comment -> comment.width() == 3
                         && namesBothEnds(comment)
                         && comment.cells().stream().anyMatch(ColumnNames::isClient));
-        Row first = named.header();
+        CellRow first = named.header();
         boolean header =
-                first.cells().stream().skip(1).anyMatch(cell -> CsvCells.isWord(cell) && !CsvCells.isDate(cell));
+                first.cells().stream().skip(1).anyMatch(cell -> CellText.isWord(cell) && !NetworkTable.isDate(cell));
         table = header ? named : Columns.nameless(csv);
         from = header ? only(columns(first, STARTS)) : 1;
         to = header ? only(columns(first, ENDS)) : 2;
@@ -47,10 +48,10 @@ final class IntervalReader {
     }
 
     /** Whether the header names intervals, or the file has none and begins with a client and two times. */
-    static boolean fits(CsvCells csv) {
+    static boolean fits(NetworkTable csv) {
         Columns table = Columns.named(
                 csv, comment -> EventLogReader.namesClientAndTime(comment) || ColumnNames.isTime(comment.cell(0)));
-        Row first = table.header();
+        CellRow first = table.header();
         if (columns(first, STARTS).length > 0 && (namesBothEnds(first) || durations(first).length > 0)) return true;
         boolean steps = ColumnNames.isCorner(first.cell(0))
                 && first.cell(1).equals("0")
@@ -59,28 +60,34 @@ final class IntervalReader {
                 && first.cells().size() >= 3
                 && !steps
                 && !table.mostly(0, EventLogReader::isEvent)
-                && first.cells().stream().skip(1).noneMatch(CsvCells::isWord);
+                && first.cells().stream().skip(1).noneMatch(CellText::isWord);
     }
 
-    private static boolean namesBothEnds(Row header) {
+    private static boolean namesBothEnds(CellRow header) {
         return columns(header, STARTS).length > 0 && columns(header, ENDS).length > 0;
     }
 
-    private static int[] durations(Row header) {
+    private static int[] durations(CellRow header) {
         return columns(header, List.of("duration", "length"));
     }
 
     Map<String, List<Double>> read() {
-        boolean bits = !table.hasHeader() && table.cells(to).allMatch(CsvCells::isBit);
+        boolean bits = !table.hasHeader() && table.cells(to).allMatch(NetworkTable::isBit);
         Map<String, DoubleArrayList> intervals = new HashMap<>();
-        for (Row row : table.body())
+        for (CellRow row : table.body())
             addInterval(row, intervals.computeIfAbsent(csv.name(row, client), name -> new DoubleArrayList(2)), bits);
-        if (bits) csv.rule("warning: the columns are read as client, from, to; " + OTHER_LAYOUTS);
-        csv.noteUnit(table.header().cell(ColumnNames.hasUnit(table.header().cell(from)) ? from : to));
+        if (bits)
+            throw csv.error(
+                    table.body().get(0),
+                    "a header",
+                    "three columns that end in 0 or 1; for intervals, add the header client,from,to, " + OTHER_LAYOUTS);
         List<String> start = unit(from), end = unit(to);
         if (!start.isEmpty() && !end.isEmpty() && !start.equals(end))
-            csv.rule("warning: " + table.shown(from) + " and " + table.shown(to)
-                    + " are read in the same unit; if they differ, convert one");
+            throw csv.error(
+                    table.header(),
+                    "one unit of time",
+                    String.join(" ", start) + " and " + String.join(" ", end)
+                            + "; convert one column, or name the same unit in both");
         Map<String, List<Double>> online = new HashMap<>();
         for (String name : List.copyOf(intervals.keySet()))
             online.put(
@@ -90,13 +97,13 @@ final class IntervalReader {
     }
 
     private List<String> unit(int column) {
-        return ColumnNames.words(table.header().cell(column)).stream()
-                .filter(ColumnNames::isTimeOrUnit)
+        return ColumnNames.words(table.header().cell(column) + " " + csv.unit(column)).stream()
+                .filter(ColumnNames::hasUnit)
                 .toList();
     }
 
     /** The columns with one of these words in their name, as in start_time or sessionEnd, but not in offline_from. */
-    private static int[] columns(Row header, List<String> words) {
+    private static int[] columns(CellRow header, List<String> words) {
         return IntStream.range(0, header.width())
                 .filter(k -> has(header.cell(k), words) || has(ColumnNames.withoutUnit(header.cell(k)), words))
                 .toArray();
@@ -118,7 +125,7 @@ final class IntervalReader {
                 table.header(), CONTENTS, ClientOrder.listed(table.header().cells()) + "; " + remedy(table.header()));
     }
 
-    private static String remedy(Row header) {
+    private static String remedy(CellRow header) {
         if (namesBothEnds(header)) return "keep only these columns and lines";
         int[] starts = columns(header, STARTS), durations = durations(header);
         if (starts.length != 1 || durations.length != 1) return OTHER_LAYOUTS;
@@ -127,16 +134,16 @@ final class IntervalReader {
                 + "\"); data.to_csv(\"converted.csv\", index=False)";
     }
 
-    private void addInterval(Row row, DoubleArrayList intervals, boolean bits) {
+    private void addInterval(CellRow row, DoubleArrayList intervals, boolean bits) {
         int width = Math.max(client, Math.max(from, to)) + 1;
         if (row.width() > width || row.cells().size() < width)
             throw csv.error(
                     row,
                     CONTENTS,
                     NumberText.count(row.cells().size(), "cell") + (table.hasHeader() ? "" : "; " + OTHER_LAYOUTS));
-        if (CsvCells.isMissing(row.cell(from)) && CsvCells.isMissing(row.cell(to))) return;
+        if (CellText.isMissing(row.cell(from)) && CellText.isMissing(row.cell(to))) return;
         double start = csv.time(row, from),
-                end = CsvCells.isMissing(row.cell(to)) ? Intervals.NEVER : csv.time(row, to);
+                end = CellText.isMissing(row.cell(to)) ? Intervals.NEVER : csv.time(row, to);
         if (end < start)
             throw csv.error(
                     row,

@@ -1,6 +1,7 @@
 package grapevine.channel.internal;
 
-import grapevine.channel.internal.CsvCells.Row;
+import grapevine.base.internal.tables.CellRow;
+import grapevine.base.internal.tables.CellText;
 import grapevine.core.Quoted;
 import grapevine.core.internal.NumberText;
 import java.util.Arrays;
@@ -14,23 +15,23 @@ final class LinkCells {
     private static final int MOST_CLIENTS = 5000; // of a square
     private static final Pattern LIKE_NUMBER = Pattern.compile("^[-+]?[.,]?\\d");
 
-    private final CsvCells csv;
+    private final NetworkTable csv;
     private int negative;
 
-    LinkCells(CsvCells csv) {
+    LinkCells(NetworkTable csv) {
         this.csv = csv;
     }
 
     /** 0 for a gap. */
-    double value(Row row, int column) {
-        double value = CsvCells.isMissing(row.cell(column)) ? 0 : csv.number(row, column);
+    double value(CellRow row, int column) {
+        double value = CellText.isMissing(row.cell(column)) ? 0 : csv.number(row, column);
         if (value < 0) negative++;
         return Math.max(0, value);
     }
 
     /** The column with this name or, for null, the only one with numbers. The table's lines must be full. */
     int column(Columns table, String name, Set<Integer> ofClients) {
-        Row header = table.header();
+        CellRow header = table.header();
         if (!table.hasHeader() && (name != null || table.width() != ofClients.size() + 1))
             throw csv.error(
                     "a header to choose a column by", "none; add a first line such as from,to,latency,bandwidth");
@@ -42,7 +43,6 @@ final class LinkCells {
         int[] found = name == null ? numeric : table.where(k -> header.cell(k).equals(name));
         if (found.length == 0) found = table.where(k -> isSpelling(header.cell(k), name));
         if (found.length == 1 && !ofClients.contains(found[0])) {
-            csv.noteUnit(header.cell(found[0]));
             return found[0];
         }
         if (name != null && found.length > 1)
@@ -72,7 +72,7 @@ final class LinkCells {
 
     ClientRows rows(List<String> names, double[][] values) {
         if (negative > 0) csv.rule("a negative number is a gap (" + NumberText.count(negative, "cell") + ")");
-        return new ClientRows(
+        return csv.clients(
                 names, Arrays.stream(values).<List<Double>>map(NumberList::new).toList());
     }
 }

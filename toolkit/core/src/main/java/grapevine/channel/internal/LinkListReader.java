@@ -1,7 +1,8 @@
 package grapevine.channel.internal;
 
 import grapevine.base.internal.files.NaturalOrder;
-import grapevine.channel.internal.CsvCells.Row;
+import grapevine.base.internal.tables.CellRow;
+import grapevine.base.internal.tables.CellText;
 import grapevine.core.internal.NumberText;
 import grapevine.graph.internal.NamedGraph;
 import it.unimi.dsi.fastutil.doubles.DoubleArrayList;
@@ -24,9 +25,9 @@ record LinkListReader(Columns table, int from, int to) {
             Set.of("to", "target", "dst", "dest", "destination", "receiver", "receiving");
 
     /** Empty if the file is no such list. */
-    static Optional<LinkListReader> of(CsvCells csv) {
+    static Optional<LinkListReader> of(NetworkTable csv) {
         Columns named = Columns.named(csv, LinkListReader::isHeader), nameless = Columns.nameless(csv);
-        Row first = named.header();
+        CellRow first = named.header();
         int[] ends = ends(first);
         if (ends.length > 0 && !namesARow(named, first.cell(ends[1])))
             return Optional.of(new LinkListReader(named, ends[0], ends[1]));
@@ -35,28 +36,32 @@ record LinkListReader(Columns table, int from, int to) {
                 .limit(first.width())
                 .map(NamedGraph::name)
                 .toList());
-        if (named.mostly(1, CsvCells::isWord) && sharesClients(nameless)) {
-            boolean header = counts || first.cells().stream().skip(2).anyMatch(CsvCells::isWord);
+        if (named.mostly(1, CellText::isWord) && sharesClients(nameless)) {
+            boolean header = counts || first.cells().stream().skip(2).anyMatch(CellText::isWord);
             return Optional.of(new LinkListReader(header ? named : nameless, 0, 1));
         }
         if (!linksNumbers(nameless)) return Optional.empty();
-        List<Row> rows = nameless.body();
+        List<CellRow> rows = nameless.body();
         if (rows.size() > (counts ? 4 : 3)) return Optional.of(new LinkListReader(nameless, 0, 1));
         if (rows.stream()
                 .noneMatch(row -> row.cell(0).equals(row.cell(1))
                         || NamedGraph.name(row.cell(2)).equals("0")))
-            csv.rule("warning: these lines are read as a matrix; if they are links, add the header from,to,value");
+            throw csv.error(
+                    first,
+                    "a header",
+                    "lines that may be a matrix or links; for links, add the header from,to,value,"
+                            + " and for a matrix, name its rows and columns");
         return Optional.empty();
     }
 
     /** A comment such as "from row to column" is none. */
-    private static boolean isHeader(Row comment) {
+    private static boolean isHeader(CellRow comment) {
         int[] ends = ends(comment);
         return comment.width() > 2 && ends.length > 0 && Math.abs(ends[0] - ends[1]) == 1;
     }
 
     /** The first columns that differ only in the end that they name, such as src_region and dst_region; or none. */
-    private static int[] ends(Row header) {
+    private static int[] ends(CellRow header) {
         Map<List<String>, Integer> receivers = columns(header, RECEIVERS);
         for (Map.Entry<List<String>, Integer> sender : columns(header, SENDERS).entrySet())
             if (receivers.containsKey(sender.getKey()))
@@ -65,7 +70,7 @@ record LinkListReader(Columns table, int from, int to) {
     }
 
     /** The columns with one of these words, by their other words. */
-    private static Map<List<String>, Integer> columns(Row header, Set<String> ends) {
+    private static Map<List<String>, Integer> columns(CellRow header, Set<String> ends) {
         Map<List<String>, Integer> columns = new LinkedHashMap<>();
         // In a table of clients, from_server and to_server are values.
         boolean ofClients =
@@ -90,7 +95,7 @@ record LinkListReader(Columns table, int from, int to) {
     /** Whether the first two of three columns hold the clients 0, 1, 2, ... or 1, 2, 3, ... */
     private static boolean linksNumbers(Columns table) {
         return table.width() == 3
-                && !CsvCells.isWord(table.body().get(0).cell(2))
+                && !CellText.isWord(table.body().get(0).cell(2))
                 && NamedGraph.counts(Stream.concat(table.cells(0), table.cells(1))
                         .map(NamedGraph::name)
                         .distinct()
@@ -100,7 +105,7 @@ record LinkListReader(Columns table, int from, int to) {
 
     /** The values in a column; null stands for the only one. */
     ClientRows read(String column) {
-        CsvCells csv = table.csv();
+        NetworkTable csv = table.csv();
         LinkCells cells = new LinkCells(csv);
         table.requireFullLines();
         int chosen = cells.column(table, column, Set.of(from, to));
@@ -116,7 +121,7 @@ record LinkListReader(Columns table, int from, int to) {
         Map<String, Integer> places = ClientOrder.places(names);
         BitSet listed = new BitSet(); // the link from i to j is i * n + j
         Map<Integer, DoubleArrayList> repeated = new HashMap<>();
-        for (Row row : table.body()) {
+        for (CellRow row : table.body()) {
             int i = places.get(csv.name(row, from)), j = places.get(csv.name(row, to));
             double value = cells.value(row, chosen);
             listed.set(i * n + j);

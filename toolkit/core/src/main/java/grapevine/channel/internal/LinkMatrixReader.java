@@ -1,13 +1,12 @@
 package grapevine.channel.internal;
 
-import static grapevine.channel.internal.CsvCells.isWord;
+import static grapevine.base.internal.tables.CellText.isWord;
 import static grapevine.graph.internal.NamedGraph.counts;
 
 import grapevine.base.internal.files.NaturalOrder;
-import grapevine.channel.internal.CsvCells.Row;
+import grapevine.base.internal.tables.CellRow;
+import grapevine.base.internal.tables.CellText;
 import grapevine.core.Quoted;
-import grapevine.core.internal.NumberText;
-import grapevine.graph.internal.GraphFile;
 import grapevine.graph.internal.NamedGraph;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -22,70 +21,63 @@ import java.util.stream.Stream;
 public final class LinkMatrixReader {
     private static final String CONTENTS = "a square matrix or one value per client";
 
-    private final CsvCells csv;
+    private final NetworkTable csv;
     private final LinkCells cells;
-    private final List<Row> all, rest;
-    private final Row first;
+    private final List<CellRow> all, rest;
+    private final CellRow first;
     private final int width;
 
-    private LinkMatrixReader(CsvCells csv) {
+    private LinkMatrixReader(NetworkTable csv) {
         this.csv = csv;
         cells = new LinkCells(csv);
         all = csv.filled();
         first = all.get(0);
         rest = all.subList(1, all.size());
-        width = all.stream().mapToInt(Row::width).max().orElseThrow();
+        width = all.stream().mapToInt(CellRow::width).max().orElseThrow();
     }
 
-    /** Reads any layout, and prints how it was understood. The column of values is null if none is chosen. */
+    /** Reads any layout. The column of values is null if none is chosen. */
     public static ClientRows read(Path file, String column) {
         String contents = "CSV with a square matrix, a list of links or one value per client";
-        return GraphFile.withinMemory(file, "its values", () -> noted(new CsvCells(file, contents), column));
+        return NetworkTable.read(file, contents, csv -> anyLayout(csv, column));
     }
 
     /** Numbers below client or name are names too, unless they complete a square. */
-    private static boolean hasNamesInSecondColumn(CsvCells csv) {
+    private static boolean hasNamesInSecondColumn(NetworkTable csv) {
         Columns table = Columns.named(csv, comment -> false);
-        return table.mostly(1, CsvCells::isWord)
+        return table.mostly(1, CellText::isWord)
                 || (ColumnNames.isClient(table.header().cell(1)) && table.body().size() != table.width() - 1);
     }
 
-    private static ClientRows noted(CsvCells csv, String column) {
+    private static ClientRows anyLayout(NetworkTable csv, String column) {
         if (hasNamesInSecondColumn(csv)) csv.skipIndex();
-        ClientRows matrix = LinkListReader.of(csv)
+        return LinkListReader.of(csv)
                 .map(list -> list.read(column))
                 .orElseGet(
                         () -> column == null ? new LinkMatrixReader(csv).read() : ClientTableReader.read(csv, column));
-        StrayClients.warn(csv, matrix.names());
-        csv.note((matrix.rows().get(0).size() == 1 ? "one value for each of " : "a matrix of ")
-                + NumberText.count(matrix.rows().size(), "client")
-                + ClientOrder.note(matrix.names()));
-        return matrix;
     }
 
     private ClientRows read() {
         if (rest.isEmpty()) throw csv.error(CONTENTS + ", with a line for each client", "1 line");
-        Row header = csv.commentAbove().orElse(first);
-        csv.noteUnit(header.cell(0));
+
         if (width == 1) return column();
-        boolean wordsAbove = first.cells().stream().skip(1).anyMatch(CsvCells::isWord);
+        boolean wordsAbove = first.cells().stream().skip(1).anyMatch(CellText::isWord);
         boolean wordsLeft = rest.stream().anyMatch(row -> isWord(row.cell(0)));
         if (width == 2 && isNamedColumn(wordsAbove, wordsLeft)) {
-            csv.noteUnit(header.cell(1));
             return namedColumn(wordsAbove || first.cell(0).isEmpty() ? rest : all);
         }
-        List<Row> lines = csv.rows().stream()
+        List<CellRow> lines = csv.rows().stream()
                 .filter(row -> row.cells().size() > 1 || row.width() > 0)
                 .toList();
         // Empty lines are clients without any value, if they complete the square.
-        List<Row> nameless = lines.size() == first.cells().size() ? lines : all;
+        List<CellRow> nameless = lines.size() == first.cells().size() ? lines : all;
         boolean numbersAsNames = (first.cell(0).isEmpty() || ColumnNames.isClient(first.cell(0)))
                 && !wordsLeft
                 && !wordsAbove
                 && hasNumbersAsHeader(false);
         if (hasFraction(first.cells()) && hasFraction(firstCells(all)) && !numbersAsNames)
             return square(nameless, 0, List.of(), List.of());
-        List<Row> below = rest.size() == width ? rest : lines.subList(lines.indexOf(first) + 1, lines.size());
+        List<CellRow> below = rest.size() == width ? rest : lines.subList(lines.indexOf(first) + 1, lines.size());
         boolean onlyHeader = below.size() == width
                 && first.width() == width
                 && !first.cell(0).isEmpty();
@@ -131,7 +123,7 @@ public final class LinkMatrixReader {
                 .toList();
     }
 
-    private static List<String> firstCells(List<Row> rows) {
+    private static List<String> firstCells(List<CellRow> rows) {
         return rows.stream().map(row -> NamedGraph.name(row.cell(0))).toList();
     }
 
@@ -141,7 +133,7 @@ public final class LinkMatrixReader {
                 .toList();
     }
 
-    private List<String> names(List<Row> rows) {
+    private List<String> names(List<CellRow> rows) {
         return rows.stream().map(row -> csv.name(row, 0)).toList();
     }
 
@@ -158,7 +150,7 @@ public final class LinkMatrixReader {
             if (!counts(senders) && known.containsAll(bare)) receivers = bare;
         }
         if (!Collections.disjoint(known, receivers)) {
-            if (senders.stream().noneMatch(CsvCells::isWord))
+            if (senders.stream().noneMatch(CellText::isWord))
                 for (int k = 1; k < width; k++) if (isWord(first.cell(k))) throw csv.error(first, k, "a number");
             return square(rest, 1, senders, receivers);
         }
@@ -180,7 +172,7 @@ public final class LinkMatrixReader {
                         .toArray(double[][]::new));
     }
 
-    private ClientRows namedColumn(List<Row> rows) {
+    private ClientRows namedColumn(List<CellRow> rows) {
         List<String> own = names(rows), names = sorted(own, own);
         Map<String, Integer> places = ClientOrder.places(names);
         double[][] values = new double[names.size()][1];
@@ -189,12 +181,12 @@ public final class LinkMatrixReader {
     }
 
     /** A client that has only a row or only a column gets gaps for the other. */
-    private ClientRows square(List<Row> rows, int skipped, List<String> senders, List<String> receivers) {
+    private ClientRows square(List<CellRow> rows, int skipped, List<String> senders, List<String> receivers) {
         List<String> names = sorted(senders, receivers);
         Map<String, Integer> places = ClientOrder.places(names);
         boolean named = !names.isEmpty();
         int n = named ? names.size() : rows.size(), columns = named ? receivers.size() : n;
-        for (Row row : rows)
+        for (CellRow row : rows)
             if (row.cells().size() < skipped + columns || row.width() > skipped + columns)
                 throw csv.error(
                         row,
@@ -207,9 +199,13 @@ public final class LinkMatrixReader {
                 && ColumnNames.isClient(first.cell(0))
                 && isWord(first.cell(1))
                 && !isWord(rest.get(0).cell(0)))
-            csv.rule(
-                    "warning: the columns are read as receivers; for a table of clients, call LinkMatrix.read(file, column)");
-        StrayClients.warnOfOneSided(csv, names, senders, receivers);
+            throw csv.error(
+                    first,
+                    "the names of receivers or of values",
+                    ClientOrder.listed(first.cells())
+                            + "; for a table of clients, call LinkMatrix.read(file, column), and for a matrix, leave the first cell empty");
+        if (names.size() > Math.min(senders.size(), receivers.size()))
+            csv.rule("a client with only a row or only a column has gaps in the other");
         double[][] values = cells.square(n);
         for (int i = 0; i < rows.size(); i++) {
             double[] sent = values[named ? places.get(senders.get(i)) : i];

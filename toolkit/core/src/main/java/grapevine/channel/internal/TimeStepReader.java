@@ -1,6 +1,7 @@
 package grapevine.channel.internal;
 
-import grapevine.channel.internal.CsvCells.Row;
+import grapevine.base.internal.tables.CellRow;
+import grapevine.base.internal.tables.CellText;
 import grapevine.core.Quoted;
 import it.unimi.dsi.fastutil.doubles.DoubleArrayList;
 import java.math.BigDecimal;
@@ -20,13 +21,13 @@ import java.util.stream.IntStream;
 final class TimeStepReader {
     private static final Pattern STEP = Pattern.compile("(?i)(?:t|time|step|round|slot|hour|day)[-_ =]?(\\d{1,15})");
 
-    private final CsvCells csv;
+    private final NetworkTable csv;
     private final Columns table;
     private final String corner;
     private final int skipped; // 1 if the first column holds labels
     private final List<Label> above, left; // empty if the file has none
 
-    private record Label(Row row, int column) {
+    private record Label(CellRow row, int column) {
         String text() {
             return row.cell(column);
         }
@@ -37,7 +38,7 @@ final class TimeStepReader {
         csv = table.csv();
         corner = table.header().cell(0);
         skipped = (table.hasHeader() && ColumnNames.isCorner(corner))
-                        || !table.cells(0).allMatch(CsvCells::isBit)
+                        || !table.cells(0).allMatch(NetworkTable::isBit)
                 ? 1
                 : 0;
         above = IntStream.range(skipped, table.header().width())
@@ -49,29 +50,28 @@ final class TimeStepReader {
     }
 
     /** Empty if the file is no such matrix. Without a header, up to three columns may be other layouts. */
-    static Optional<TimeStepReader> of(CsvCells csv) {
+    static Optional<TimeStepReader> of(NetworkTable csv) {
         Columns named = Columns.named(csv, comment -> ColumnNames.isCorner(comment.cell(0)));
-        Row first = named.header();
+        CellRow first = named.header();
         List<String> labels =
                 first.cells().stream().limit(first.width()).skip(1).toList();
         boolean distinct = new HashSet<>(labels).size() == labels.size();
-        boolean header = labels.stream().noneMatch(CsvCells::isBit)
+        boolean header = labels.stream().noneMatch(NetworkTable::isBit)
                 || (distinct
                         && (ColumnNames.isCorner(first.cell(0))
-                                || !labels.stream().allMatch(CsvCells::isBit)));
+                                || !labels.stream().allMatch(NetworkTable::isBit)));
         Columns table = header ? named : Columns.nameless(csv);
         int width = table.width();
         boolean steps = !named.body().isEmpty()
                 && !EventLogReader.namesClientAndTime(first)
                 && width > (header ? 1 : 3)
-                && 2 * table.where(k -> k > 0 && table.mostly(k, CsvCells::isBit)).length > width - 1;
+                && 2 * table.where(k -> k > 0 && table.mostly(k, NetworkTable::isBit)).length > width - 1;
         return steps ? Optional.of(new TimeStepReader(table)) : Optional.empty();
     }
 
     Map<String, List<Double>> read() {
         table.requireFullLines();
         boolean down = timeRunsDown();
-        table.csv().noteUnit(corner);
         int rows = table.body().size(), columns = table.width() - skipped;
         List<Label> clients = down ? above : left;
         NavigableMap<Double, Integer> steps = steps(down ? left : above, down ? rows : columns);
@@ -101,10 +101,12 @@ final class TimeStepReader {
     private boolean timeRunsDown() {
         if (ColumnNames.isTime(corner)) return true;
         if (ColumnNames.isClient(corner) || all(above, TimeStepReader::isStep)) return false;
-        if (all(left, TimeStepReader::isStep) || all(above, CsvCells::isWord)) return true;
-        if (!all(left, CsvCells::isWord))
-            csv.rule("warning: the file does not say which axis is time, so a line is read as a client;"
-                    + " to say it, use a header and a first column that is named client or time");
+        if (all(left, TimeStepReader::isStep) || all(above, CellText::isWord)) return true;
+        if (!all(left, CellText::isWord))
+            throw csv.error(
+                    csv.filled().get(0),
+                    "to say which axis is time",
+                    "no names; add a header and a first column, which is named client if a line is a client, and time if it is a time step");
         return false;
     }
 
@@ -113,7 +115,7 @@ final class TimeStepReader {
     }
 
     private static boolean isStep(String label) {
-        return STEP.matcher(label).matches() || CsvCells.isDate(label);
+        return STEP.matcher(label).matches() || NetworkTable.isDate(label);
     }
 
     /** The position of each time in the file. */
@@ -122,9 +124,7 @@ final class TimeStepReader {
         for (int t = 0; t < count; t++)
             if (steps.put(labels.isEmpty() ? t : time(labels.get(t)), t) != null)
                 throw repeated(labels.get(t), "time step");
-        List<Integer> order = List.copyOf(steps.values());
-        if (IntStream.range(1, count).anyMatch(t -> Math.abs(order.get(t) - order.get(t - 1)) > 1))
-            csv.rule("warning: the time steps are out of order, and are sorted; check their times");
+
         return steps;
     }
 

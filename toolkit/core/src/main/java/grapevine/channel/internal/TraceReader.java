@@ -1,8 +1,6 @@
 package grapevine.channel.internal;
 
 import grapevine.base.internal.files.NaturalOrder;
-import grapevine.core.internal.NumberText;
-import grapevine.graph.internal.GraphFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -13,20 +11,17 @@ public final class TraceReader {
 
     private TraceReader() {}
 
-    /** Also prints how the file was understood. */
+    /** The times at which each client joins and leaves. */
     public static ClientRows read(Path file) {
-        return GraphFile.withinMemory(file, "its times", () -> {
-            CsvCells csv = new CsvCells(file, CONTENTS);
+        return NetworkTable.read(file, CONTENTS, csv -> {
             Map<String, List<Double>> changes = changes(csv);
             List<String> names =
                     changes.keySet().stream().sorted(NaturalOrder.comparator()).toList();
-            StrayClients.warn(csv, names);
-            csv.note("a trace of " + NumberText.count(names.size(), "client") + ClientOrder.note(names));
-            return new ClientRows(names, names.stream().map(changes::get).toList());
+            return csv.clients(names, names.stream().map(changes::get).toList());
         });
     }
 
-    private static Map<String, List<Double>> changes(CsvCells csv) {
+    private static Map<String, List<Double>> changes(NetworkTable csv) {
         String second = csv.filled().get(0).cell(1);
         if (ColumnNames.isClient(second) || ColumnNames.isTime(second)) csv.skipIndex();
         if (IntervalReader.fits(csv)) return new IntervalReader(csv).read();

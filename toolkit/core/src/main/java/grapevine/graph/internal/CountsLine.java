@@ -1,5 +1,6 @@
 package grapevine.graph.internal;
 
+import grapevine.base.internal.tables.CellRow;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -8,32 +9,36 @@ import java.util.Set;
 final class CountsLine {
     private static final int FEW = 20; // clients, whose number a link may equal by chance
 
-    private final Line first;
-    private final List<Line> rest;
+    private final CellRow first;
+    private final List<CellRow> rest;
     private final long clients;
     private final long links;
     private final Set<String> names = new HashSet<>();
 
-    private CountsLine(Line first, List<Line> rest) {
+    private CountsLine(CellRow first, List<CellRow> rest) {
         this.first = first;
         this.rest = rest;
-        clients = first.count(0);
-        links = first.count(first.width() - 1);
-        for (Line line : rest) names.addAll(List.of(line.name(0), line.name(1)));
+        clients = NamedGraph.count(first, 0);
+        links = NamedGraph.count(first, first.width() - 1);
+        for (CellRow line : rest) names.addAll(List.of(NamedGraph.name(line, 0), NamedGraph.name(line, 1)));
     }
 
-    /** Whether the first line is such a line. If so, adds the clients that it announces; tells what is doubtful. */
-    static boolean read(List<Line> lines, NamedGraph graph) {
-        Line first = lines.get(0);
-        List<Line> rest = lines.subList(1, lines.size());
-        boolean shaped = first.width() == 2 || (first.width() == 3 && first.count(0) == first.count(1));
-        if (!shaped || first.count(0) < 3 || first.count(first.width() - 1) < 1 || rest.isEmpty()) return false;
+    /** Whether the first line is such a line. If so, adds the clients that it announces; refuses what is doubtful. */
+    static boolean read(List<CellRow> lines, NamedGraph graph) {
+        CellRow first = lines.get(0);
+        List<CellRow> rest = lines.subList(1, lines.size());
+        boolean shaped =
+                first.width() == 2 || (first.width() == 3 && NamedGraph.count(first, 0) == NamedGraph.count(first, 1));
+        if (!shaped
+                || NamedGraph.count(first, 0) < 3
+                || NamedGraph.count(first, first.width() - 1) < 1
+                || rest.isEmpty()) return false;
         if (rest.stream().anyMatch(line -> line.width() < 2 || line.width() > 3)) return false;
         return new CountsLine(first, rest).decide(graph);
     }
 
     private boolean decide(NamedGraph graph) {
-        String line = "line " + first.number(), counts = clients + " clients and " + links + " links";
+        String line = "line " + first.line(), counts = clients + " clients and " + links + " links";
         int lowest = names.contains("0") || !numberedFrom(1) ? 0 : 1;
         boolean numbered = numberedFrom(lowest);
         boolean fits = (numbered || names.size() == clients) && (links == rest.size() || links == twoWayLinks());
@@ -41,12 +46,7 @@ final class CountsLine {
             if (clients > NamedGraph.MOST_CLIENTS)
                 throw graph.error("at most " + NamedGraph.MOST_CLIENTS + " clients", "more");
             for (int i = 0; numbered && i < clients; i++) graph.addClient(Integer.toString(lowest + i));
-            graph.note(
-                    mayBeLink()
-                            ? "warning: " + line + " is read as the counts of " + counts
-                                    + ", which fit the other lines;"
-                                    + " if it is a link, put the header source,target above it, and otherwise # before it"
-                            : line + " is read as the counts of " + counts);
+            graph.note(line + " is read as the counts of " + counts);
             return true;
         }
         boolean apart = !names.contains(Long.toString(links)) && links >= clients;
@@ -54,10 +54,9 @@ final class CountsLine {
         if (fits
                 || countsClients
                 || (apart && (numbered || names.size() == clients) && 2L * names.size() > clients && !nextNumber()))
-            graph.note("warning: " + line + " is read as a link, "
-                    + (fits ? "though it also fits as" : "since " + rest.size() + " lines follow, which does not fit")
-                    + " the counts of " + counts
-                    + "; if it counts them, put # before it, and otherwise the header source,target above it");
+            throw graph.unclear(
+                    "a " + line + " that may be a link or the counts of " + counts,
+                    "if it counts them, put # before it, and otherwise the header source,target above it");
         return false;
     }
 
@@ -69,7 +68,7 @@ final class CountsLine {
     private long twoWayLinks() {
         if (rest.size() != 2 * links) return -1;
         Set<List<String>> pairs = new HashSet<>();
-        for (Line line : rest) pairs.add(List.of(line.name(0), line.name(1)));
+        for (CellRow line : rest) pairs.add(List.of(NamedGraph.name(line, 0), NamedGraph.name(line, 1)));
         return pairs.stream().allMatch(pair -> pairs.contains(List.of(pair.get(1), pair.get(0)))) ? links : -1;
     }
 

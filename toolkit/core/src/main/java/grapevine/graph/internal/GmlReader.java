@@ -1,5 +1,6 @@
 package grapevine.graph.internal;
 
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -7,7 +8,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.unbescape.html.HtmlEscape;
 
 /** Reads the nodes and edges of GML, as the Topology Zoo, networkx, igraph, Gephi and yEd write it. */
 final class GmlReader {
@@ -15,17 +18,21 @@ final class GmlReader {
     static final Pattern START =
             Pattern.compile("(?m)^(?:Creator[ \\t]++\"[^\"\\n]*+\")?[ \\t]*+graph\\s*+\\[(?=\\s|\\p{Alpha}++\\s|])");
 
+    /** A comment, a string with its quotes, a bracket, or another word. */
+    private static final Pattern TOKEN = Pattern.compile("#.*+|\"[^\"]*+\"?|[\\[\\]]|[^\\s\\h\\[\\]\"]++");
+
     private static final Pattern KEY = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_.:-]*+");
     private static final List<Function<Node, String>> NAMES = List.of(Node::label, Node::name);
     private static final Set<String> KEPT = Set.of("id", "label", "name", "isGroup", "source", "target", "directed");
     private static final Set<String> WEIGHTS = Set.of("weight", "value");
 
     /** There may be a million of each, so they hold only the values that matter; null where the file has none. */
-    private record Node(int line, String id, String label, String name, boolean group) {}
+    private record Node(int at, String id, String label, String name, boolean group) {}
 
-    private record Edge(int line, String source, String target, String directed) {}
+    private record Edge(int at, String source, String target, String directed) {}
 
-    private final GmlTokens tokens;
+    private final String text;
+    private final Matcher tokens;
     private final NamedGraph graph;
     private final List<Node> nodes = new ArrayList<>();
     private final List<Edge> edges = new ArrayList<>();
@@ -33,7 +40,8 @@ final class GmlReader {
     private Boolean directed; // null: the file does not say
 
     private GmlReader(String text, NamedGraph graph) {
-        tokens = new GmlTokens(text, graph);
+        this.text = text;
+        tokens = TOKEN.matcher(text);
         this.graph = graph;
     }
 
@@ -49,45 +57,86 @@ final class GmlReader {
 
     private void readFile() {
         int graphs = 0;
-        while (tokens.hasNext()) {
-            boolean wanted = key(tokens.next()).equals("graph");
-            String value = tokens.value();
+        while (advance()) {
+            boolean wanted = key(tokens.group()).equals("graph");
+            String value = value();
             if (!value.equals("[")) continue;
-            if (!wanted) tokens.skipList();
-            else if (++graphs > 1) throw graph.error(tokens.line(), "one graph", "a second one");
+            if (!wanted) skipList();
+            else if (++graphs > 1) throw error(tokens.start(), "one graph", "a second one");
             else readGraph();
         }
     }
 
     private String key(String token) {
-        if (!KEY.matcher(token).matches()) throw graph.error(tokens.line(), "a key of GML, such as node or id", token);
+        if (!KEY.matcher(token).matches()) throw error(tokens.start(), "a key of GML, such as node or id", token);
         return token;
     }
 
+    /** Moves to the next token that is no comment; false at the end. */
+    private boolean advance() {
+        while (tokens.find()) if (text.charAt(tokens.start()) != '#') return true;
+        return false;
+    }
+
+    private String next() {
+        if (!advance()) throw error(text.length(), "a value or a closing ] of GML", "the end of the file");
+        String token = tokens.group();
+        if (token.startsWith("\"") && token.lastIndexOf('"') == 0)
+            throw error(tokens.start(), "a closing quote", "none");
+        return token;
+    }
+
+    /** The token after a key: a number, a string, or the bracket that opens a list. */
+    private String value() {
+        String value = next();
+        if (value.equals("]")) throw error(tokens.start(), "a value after each key of GML", "]");
+        return value;
+    }
+
+    private void skipList() {
+        for (int depth = 1; depth > 0; ) {
+            String token = next();
+            depth += token.equals("[") ? 1 : token.equals("]") ? -1 : 0;
+        }
+    }
+
+    /** A value without its quotes, and with characters in place of HTML entities. */
+    private static String unquoted(String value) {
+        if (!value.startsWith("\"")) return value;
+        return Normalizer.normalize(
+                        HtmlEscape.unescapeHtml(value.substring(1, value.length() - 1)), Normalizer.Form.NFC)
+                .strip();
+    }
+
+    /** The error about the line of this position in the text. */
+    private IllegalArgumentException error(int at, String needs, String got) {
+        return graph.error((text.substring(0, at) + ".").lines().count(), needs, got);
+    }
+
     private void readGraph() {
-        for (String token = tokens.next(); !token.equals("]"); token = tokens.next()) {
-            String key = key(token), value = tokens.value();
+        for (String token = next(); !token.equals("]"); token = next()) {
+            String key = key(token), value = value();
             if (!value.equals("[")) {
-                if (key.equals("directed")) directed = flag(tokens.line(), GmlTokens.text(value));
-            } else if (key.equals("node")) nodes.add(node(tokens.line(), values(false)));
-            else if (key.equals("edge")) edges.add(edge(tokens.line(), values(true)));
-            else tokens.skipList();
+                if (key.equals("directed")) directed = flag(tokens.start(), unquoted(value));
+            } else if (key.equals("node")) nodes.add(node(tokens.start(), values(false)));
+            else if (key.equals("edge")) edges.add(edge(tokens.start(), values(true)));
+            else skipList();
             if (nodes.size() > NamedGraph.MOST_CLIENTS)
                 throw graph.error("at most " + NamedGraph.MOST_CLIENTS + " clients", "more");
         }
     }
 
-    private Node node(int line, Map<String, String> values) {
+    private Node node(int at, Map<String, String> values) {
         return new Node(
-                line,
+                at,
                 id(values.get("id")),
                 shared(values.get("label")),
                 shared(values.get("name")),
                 "1".equals(values.get("isGroup")));
     }
 
-    private Edge edge(int line, Map<String, String> values) {
-        return new Edge(line, id(values.get("source")), id(values.get("target")), shared(values.get("directed")));
+    private Edge edge(int at, Map<String, String> values) {
+        return new Edge(at, id(values.get("source")), id(values.get("target")), shared(values.get("directed")));
     }
 
     private String id(String value) {
@@ -100,20 +149,20 @@ final class GmlReader {
 
     private Map<String, String> values(boolean edge) {
         Map<String, String> values = new HashMap<>();
-        for (String token = tokens.next(); !token.equals("]"); token = tokens.next()) {
-            String key = key(token), value = tokens.value();
-            if (value.equals("[")) tokens.skipList();
+        for (String token = next(); !token.equals("]"); token = next()) {
+            String key = key(token), value = value();
+            if (value.equals("[")) skipList();
             else if (KEPT.contains(key)) {
-                boolean first = values.putIfAbsent(key, GmlTokens.text(value)) == null;
+                boolean first = values.putIfAbsent(key, unquoted(value)) == null;
                 if (!first && (edge ? key.equals("source") || key.equals("target") : key.equals("id")))
-                    throw graph.error(tokens.line(), "one " + key, "a second one");
+                    throw error(tokens.start(), "one " + key, "a second one");
             } else if (edge && WEIGHTS.contains(key)) graph.noteEdgeData();
         }
         return values;
     }
 
-    private boolean flag(int line, String value) {
-        if (!value.equals("0") && !value.equals("1")) throw graph.error(line, "0 or 1", value);
+    private boolean flag(int at, String value) {
+        if (!value.equals("0") && !value.equals("1")) throw error(at, "0 or 1", value);
         return value.equals("1");
     }
 
@@ -121,19 +170,19 @@ final class GmlReader {
         Function<Node, String> naming = naming();
         Map<String, String> names = new HashMap<>();
         for (Node node : nodes) {
-            String id = given(node.id(), node.line(), "id"), name = naming.apply(node);
-            if (node.group()) throw graph.error(node.line(), "a graph without groups", "the group " + name);
-            if (names.put(id, name) != null) throw graph.error(node.line(), "different ids", id + " twice");
+            String id = given(node.id(), node.at(), "id"), name = naming.apply(node);
+            if (node.group()) throw error(node.at(), "a graph without groups", "the group " + name);
+            if (names.put(id, name) != null) throw error(node.at(), "different ids", id + " twice");
             graph.addClient(name);
         }
         nodes.clear();
         for (Edge edge : edges) {
-            String source = given(edge.source(), edge.line(), "source"),
-                    target = given(edge.target(), edge.line(), "target"),
+            String source = given(edge.source(), edge.at(), "source"),
+                    target = given(edge.target(), edge.at(), "target"),
                     own = edge.directed();
             for (String end : List.of(source, target))
-                if (!names.containsKey(end)) throw graph.error(edge.line(), "the id of a node", end);
-            graph.addLink(names.get(source), names.get(target), own == null ? oneWay : flag(edge.line(), own));
+                if (!names.containsKey(end)) throw error(edge.at(), "the id of a node", end);
+            graph.addLink(names.get(source), names.get(target), own == null ? oneWay : flag(edge.at(), own));
         }
     }
 
@@ -152,8 +201,8 @@ final class GmlReader {
         return Node::id;
     }
 
-    private String given(String value, int line, String key) {
-        if (value == null) throw graph.error(line, "the key " + key, "none");
+    private String given(String value, int at, String key) {
+        if (value == null) throw error(at, "the key " + key, "none");
         return value;
     }
 }

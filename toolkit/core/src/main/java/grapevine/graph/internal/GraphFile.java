@@ -1,43 +1,62 @@
 package grapevine.graph.internal;
 
 import grapevine.base.internal.files.FileLabels;
-import java.io.BufferedInputStream;
+import grapevine.base.internal.tables.CellFile;
+import grapevine.base.internal.tables.CellRow;
+import grapevine.base.internal.tables.CellTable;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.zip.GZIPInputStream;
+import org.apache.commons.io.function.IOFunction;
 
 /** Opens a graph file and tells its format by its contents. */
 public final class GraphFile {
     static final String FORMATS = "an edge list, a matrix, GML or GraphML";
 
-    private static final int MOST_BYTES = 64_000_000;
-    private static final Pattern XML = Pattern.compile("\\s*+<(\\?xml|!|(\\w+:)?graphml)");
+    private static final int MEGABYTES = 64, HEAD = 4096;
+    private static final Pattern GRAPHML = Pattern.compile("(?s)\\s*+(<[?!].*)?<(\\w+:)?graphml");
+
+    /** A quoted cell, a tuple of Python as a name, or else a comment or networkx's dictionary of attributes. */
+    private static final Pattern NO_CELL =
+            Pattern.compile("(?m)(\"[^\"]*+\")|(?<![^\\s,;|])(\\((?:-?\\d++,|')[^()\"\\n]*+\\))(?![^\\s,;|])"
+                    + "|^(?:%|#(?![A-Z/0]++[!?])).*+|[ \\t]#(?!\\d).*+|[,;| \\t]{0,4}\\{['}].*+");
 
     private GraphFile() {}
 
     /** Reads a graph, whose links are one-way if {@code directed} and the file does not say, and makes something of it. */
     public static <T> T read(Path file, boolean directed, Function<NamedGraph, T> use) {
-        return withinMemory(file, "its graph", () -> use.apply(read(file, directed)));
+        if (file == null || !Files.isRegularFile(file))
+            throw new IllegalArgumentException("a graph needs " + FORMATS + ", got no file " + file);
+        return read(
+                file,
+                FORMATS,
+                "its graph",
+                opened ->
+                        use.apply(read(opened, new NamedGraph(file.getFileName().toString(), FORMATS), directed)));
     }
 
-    /** Reads a file, or says that what it holds needs more memory. */
-    public static <T> T withinMemory(Path file, String contents, Supplier<T> read) {
+    /**
+     * Makes something of a file about a network.
+     *
+     * @param contents what errors say that it needs
+     * @param held what they say that the memory is for
+     */
+    public static <T> T read(Path file, String contents, String held, IOFunction<CellFile, T> use) {
+        if (file == null || !Files.isRegularFile(file))
+            throw new IllegalArgumentException("read(file) needs " + contents + ", got no file " + file);
         try {
-            return read.get();
+            return use.apply(new CellFile(file, contents, MEGABYTES));
+        } catch (IOException e) {
+            throw new UncheckedIOException("read(file) needs the readable file " + file + ", got " + e, e);
         } catch (OutOfMemoryError e) { // all that was read is garbage by now
             throw new IllegalArgumentException(
-                    file.getFileName() + " needs more memory for " + contents + ", got "
+                    file.getFileName() + " needs more memory for " + held + ", got "
                             + (Runtime.getRuntime().maxMemory() >> 20) + " MB in all; give Java more memory with -Xmx",
                     e);
         }
@@ -45,46 +64,48 @@ public final class GraphFile {
 
     /** The graph itself. */
     public static NamedGraph read(Path file, boolean directed) {
-        if (file == null || !Files.isRegularFile(file))
-            throw new IllegalArgumentException("a graph needs " + FORMATS + ", got no file " + file);
-        String name = file.getFileName().toString();
-        NamedGraph graph = new NamedGraph(name, FORMATS);
-        String text = text(file, name, graph);
-        if (text.indexOf(0) >= 0) throw graph.error(FORMATS, "a file that is not text");
-        OtherFormats.refuseText(text, name, graph);
-        if (XML.matcher(text).lookingAt()) GraphMlReader.read(text.stripLeading(), directed, graph);
+        return read(file, directed, graph -> graph);
+    }
+
+    private static NamedGraph read(CellFile file, NamedGraph graph, boolean directed) throws IOException {
+        String text = Normalizer.normalize(file.text(), Normalizer.Form.NFC);
+        if (GRAPHML.matcher(text).region(0, Math.min(HEAD, text.length())).lookingAt())
+            GraphMlReader.read(text.stripLeading(), directed, graph);
         else if (MatrixMarketReader.START.matcher(text).lookingAt())
-            MatrixMarketReader.read(text, graph).addTo(graph, directed);
-        else if (GmlReader.START.matcher(text).find()) GmlReader.read(text, directed, graph);
-        else readLines(Line.all(text, graph), directed, graph);
+            MatrixMarketReader.read(
+                            text,
+                            file.ofNetwork(bare -> withoutRemarks(bare, graph)).filled(),
+                            graph)
+                    .addTo(graph, directed);
+        else if (text.indexOf('[') >= 0 && GmlReader.START.matcher(text).find()) GmlReader.read(text, directed, graph);
+        else readTable(file.ofNetwork(bare -> withoutRemarks(bare, graph)), directed, graph);
         if (!graph.hasLinks()) throw graph.error("at least 1 link", "none");
         return graph;
     }
 
-    /** The text of another file about a network. Errors say that it needs these contents. */
-    public static String text(Path file, String contents) {
-        if (file == null || !Files.isRegularFile(file))
-            throw new IllegalArgumentException("read(file) needs " + contents + ", got no file " + file);
-        String name = file.getFileName().toString();
-        NamedGraph errors = new NamedGraph(name, contents);
-        String text = text(file, name, errors);
-        if (text.indexOf(0) >= 0) throw errors.error(contents, "a file that is not text");
-        return text;
+    /** The text as a table, with the same lines. */
+    private static String withoutRemarks(String text, NamedGraph graph) {
+        if ("#%{(".chars().allMatch(mark -> text.indexOf(mark) < 0)) return text;
+        return NO_CELL.matcher(text).replaceAll(found -> {
+            if (found.group(1) != null) return "$1";
+            if (found.group(2) != null) return "\"$2\"";
+            if (found.group().contains("{'")) graph.noteEdgeData();
+            return "";
+        });
     }
 
-    private static String text(Path file, String name, NamedGraph graph) {
-        byte[] bytes = bytes(file);
-        OtherFormats.refuseBinary(bytes, name, graph);
-        if (bytes.length > MOST_BYTES) throw graph.error("at most " + MOST_BYTES / 1_000_000 + " MB of text", "more");
-        return Normalizer.normalize(text(bytes), Normalizer.Form.NFC);
-    }
-
-    private static void readLines(List<Line> lines, boolean directed, NamedGraph graph) {
+    private static void readTable(CellTable table, boolean directed, NamedGraph graph) {
+        List<CellRow> lines = table.filled();
         if (lines.isEmpty()) return;
+        if (lines.get(0).width() > Matrix.MOST_CLIENTS + 1) throw Matrix.tooLarge(graph);
+        table.notes().forEach(graph::note);
         Matrix matrix = MatrixReader.read(lines, graph);
         if (matrix != null) matrix.addTo(graph, directed);
         else if (CountsLine.read(lines, graph)) EdgeListReader.links(lines.subList(1, lines.size()), directed, graph);
         else EdgeListReader.read(lines, directed, graph);
+        for (CellRow title : table.titles())
+            if (graph.clients().contains(title.cell(0))) throw EdgeListReader.adjacencyList(graph);
+        StrayClients.refuse(table, graph.clients());
     }
 
     /**
@@ -104,29 +125,5 @@ public final class GraphFile {
 
     private static String literal(Path file) {
         return FileLabels.literal(file.toString().replace(File.separatorChar, '/'));
-    }
-
-    private static byte[] bytes(Path file) {
-        try (InputStream raw = new BufferedInputStream(Files.newInputStream(file));
-                InputStream in = isGzip(raw) ? new GZIPInputStream(raw) : raw) {
-            return in.readNBytes(MOST_BYTES + 1);
-        } catch (IOException e) {
-            throw new UncheckedIOException("a graph needs the readable file " + file + ", got " + e, e);
-        }
-    }
-
-    private static boolean isGzip(InputStream in) throws IOException {
-        in.mark(2);
-        int start = in.read() | (in.read() << 8);
-        in.reset();
-        return start == GZIPInputStream.GZIP_MAGIC;
-    }
-
-    private static String text(byte[] bytes) {
-        int mark = bytes.length < 2 ? 0 : (Byte.toUnsignedInt(bytes[0]) << 8) | Byte.toUnsignedInt(bytes[1]);
-        if (mark == 0xFEFF || mark == 0xFFFE) return new String(bytes, StandardCharsets.UTF_16);
-        String text = new String(bytes, StandardCharsets.UTF_8);
-        if (text.contains("\uFFFD")) return new String(bytes, Charset.forName("windows-1252"));
-        return text.replace("\uFEFF", "");
     }
 }

@@ -113,11 +113,7 @@ final class Matrix {
             if (W[i][i] + 1 >= sums[k]) W[i][i] = Math.max(0, W[i][i] + 1 - sums[k]);
             else for (int j = 0; j < n; j++) W[byRows ? i : j][byRows ? j : i] /= sums[k];
         }
-        graph.note(String.format(
-                Locale.ROOT,
-                "the weights are rounded, and are changed by at most %.2g so that each %s sums to 1",
-                error(sums),
-                byRows ? "row" : "column"));
+
         return W;
     }
 }

@@ -1,5 +1,7 @@
 package grapevine.graph.internal;
 
+import grapevine.base.internal.tables.CellRow;
+import grapevine.base.internal.tables.CellText;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -13,7 +15,6 @@ final class MatrixMarketReader {
 
     private static final Pattern BANNER = Pattern.compile("(?i)\\s*+%++MatrixMarket\\s++matrix\\s++(coordinate|array)"
             + "\\s++(?:real|double|(?:unsigned-)?integer|pattern)\\s++(general|symmetric)");
-    private static final Pattern VALUE = Pattern.compile("\\+?(\\d++\\.?\\d*+|\\.\\d++)([eE][-+]?\\d{1,3})?");
 
     private final NamedGraph graph;
     private final Matrix matrix;
@@ -28,48 +29,48 @@ final class MatrixMarketReader {
                 IntStream.rangeClosed(1, n).mapToObj(Integer::toString).toList());
     }
 
-    static Matrix read(String text, NamedGraph graph) {
+    static Matrix read(String text, List<CellRow> lines, NamedGraph graph) {
         Matcher banner = BANNER.matcher(text);
         if (!banner.lookingAt())
             throw graph.error(
                     "a general or symmetric matrix of real numbers in the Matrix Market format",
                     text.strip().lines().findFirst().orElseThrow());
         boolean sparse = banner.group(1).toLowerCase(Locale.ROOT).equals("coordinate");
-        List<Line> lines = Line.all(text, graph);
+
         if (lines.isEmpty()) throw graph.error("at least 1 link", "none");
-        Line size = lines.get(0);
-        long n = size.count(0), most = sparse ? NamedGraph.MOST_CLIENTS : Matrix.MOST_CLIENTS;
-        if (size.width() != (sparse ? 3 : 2) || n != size.count(1) || n < 2 || n > most)
-            throw graph.error(size.number(), "the size of a square matrix of 2 to " + most + " clients", size.text());
+        CellRow size = lines.get(0);
+        long n = NamedGraph.count(size, 0), most = sparse ? NamedGraph.MOST_CLIENTS : Matrix.MOST_CLIENTS;
+        if (size.width() != (sparse ? 3 : 2) || n != NamedGraph.count(size, 1) || n < 2 || n > most)
+            throw graph.error(size.line(), "the size of a square matrix of 2 to " + most + " clients", size.text());
         boolean symmetric = banner.group(2).toLowerCase(Locale.ROOT).equals("symmetric");
-        long entries = sparse ? size.count(2) : symmetric ? n * (n + 1) / 2 : n * n;
+        long entries = sparse ? NamedGraph.count(size, 2) : symmetric ? n * (n + 1) / 2 : n * n;
         if (entries != lines.size() - 1)
             throw graph.error(
-                    "the " + entries + " entries that line " + size.number() + " announces", "" + (lines.size() - 1));
+                    "the " + entries + " entries that line " + size.line() + " announces", "" + (lines.size() - 1));
         MatrixMarketReader reader = new MatrixMarketReader(graph, (int) n, symmetric);
         if (sparse) lines.stream().skip(1).forEach(reader::addEntry);
         else reader.addColumns(lines);
         return reader.matrix;
     }
 
-    private void addEntry(Line line) {
-        long row = line.count(0), column = line.width() < 2 ? -1 : line.count(1);
+    private void addEntry(CellRow line) {
+        long row = NamedGraph.count(line, 0), column = line.width() < 2 ? -1 : NamedGraph.count(line, 1);
         if (line.width() > 3 || Math.min(row, column) < 1 || Math.max(row, column) > n)
-            throw graph.error(line.number(), "a row and a column in 1 .. " + n + ", and perhaps a number", line.text());
+            throw graph.error(line.line(), "a row and a column in 1 .. " + n + ", and perhaps a number", line.text());
         add((int) row - 1, (int) column - 1, line.width() == 2 ? 1 : value(line, 2));
     }
 
-    private void addColumns(List<Line> lines) {
+    private void addColumns(List<CellRow> lines) {
         int next = 1;
         for (int column = 0; column < n; column++)
             for (int row = symmetric ? column : 0; row < n; row++) add(row, column, value(lines.get(next++), 0));
     }
 
-    private double value(Line line, int field) {
-        String cell = line.fields().get(field);
-        if (line.width() != field + 1 || !VALUE.matcher(cell).matches() || Double.isInfinite(Double.parseDouble(cell)))
-            throw graph.error(line.number(), "one finite entry >= 0 in a matrix of links or weights", line.text());
-        return Double.parseDouble(cell);
+    private double value(CellRow line, int field) {
+        double value = CellText.value(line.cell(field));
+        if (line.width() != field + 1 || !Double.isFinite(value) || value < 0)
+            throw graph.error(line.line(), "one finite entry >= 0 in a matrix of links or weights", line.text());
+        return value;
     }
 
     private void add(int i, int j, double value) {

@@ -1,6 +1,7 @@
 package grapevine.graph.internal;
 
 import grapevine.base.internal.files.NaturalOrder;
+import grapevine.base.internal.tables.CellRow;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,7 +22,6 @@ public final class NamedGraph {
     private static final Pattern NUMBER =
             Pattern.compile("[-+]?(\\d{1,30}(\\.\\d{0,30})?|\\.\\d{1,30})([eE][-+]?\\d{1,2})?");
 
-    private static final Pattern COUNT = Pattern.compile("\\d{1,18}");
     private static final String MIXING_MATRIX = "this is a mixing matrix, and a graph has only its links;"
             + " mixing(MixingMatrix.read(file)) uses its weights";
 
@@ -37,19 +37,34 @@ public final class NamedGraph {
     }
 
     static boolean isNumber(String text) {
-        return NUMBER.matcher(text).matches();
+        return count(text) >= 0 || NUMBER.matcher(text).matches();
     }
 
     /** Equal whole numbers are one client: NumPy writes 1 as 1.000e+00. */
     public static String name(String field) {
-        if (!isNumber(field)) return field;
+        if ((count(field) > 0 && field.charAt(0) != '0') || !isNumber(field)) return field;
         BigDecimal number = new BigDecimal(field).stripTrailingZeros();
         return number.scale() <= 0 ? number.toPlainString() : field;
     }
 
     /** A name as a whole number >= 0; otherwise -1. */
     static long count(String name) {
-        return COUNT.matcher(name).matches() ? Long.parseLong(name) : -1;
+        for (int i = 0; i < name.length(); i++) if (name.charAt(i) < '0' || name.charAt(i) > '9') return -1;
+        return name.isEmpty() || name.length() > 18 ? -1 : Long.parseLong(name);
+    }
+
+    /** The client that a cell names. */
+    static String name(CellRow row, int column) {
+        return name(row.cell(column));
+    }
+
+    /** A cell as a whole number >= 0; otherwise -1. */
+    static long count(CellRow row, int column) {
+        return count(name(row, column));
+    }
+
+    Set<String> clients() {
+        return senders.keySet();
     }
 
     /** Whether the names are 0, 1, 2, ... or 1, 2, 3, ... */
@@ -104,7 +119,7 @@ public final class NamedGraph {
             throw new IllegalArgumentException("MixingMatrix.read(file) needs a matrix of weights whose rows or columns"
                     + " sum to 1, got " + (matrix == null ? "a list of links" : matrix.whyNotMixing()) + " in " + file
                     + "; Topology.read(file) reads the graph, which then gets the default weights");
-        notes.remove(MIXING_MATRIX);
+
         return matrix.weights(this);
     }
 
@@ -117,7 +132,7 @@ public final class NamedGraph {
         return new IllegalArgumentException(file + " needs " + needs + ", got " + shortened(got));
     }
 
-    IllegalArgumentException error(int line, String needs, String got) {
+    IllegalArgumentException error(long line, String needs, String got) {
         return new IllegalArgumentException(file + " line " + line + " needs " + needs + ", got " + shortened(got));
     }
 

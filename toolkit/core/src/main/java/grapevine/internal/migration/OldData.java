@@ -89,7 +89,8 @@ public final class OldData {
     private static Stream<Setup> readers(Setup setup) {
         Setup unpaired = with(setup, OldData::unpaired),
                 quoted = with(setup, OldData::quoted),
-                both = with(unpaired, OldData::quoted);
+                both = with(unpaired, OldData::quoted),
+                western = with(setup, OldData::western);
         return Stream.of(
                 read(setup, UP_TO_0_8),
                 read(setup, UP_TO_0_7),
@@ -103,6 +104,9 @@ public final class OldData {
                 read(unpaired, UP_TO_0_4),
                 read(quoted, UP_TO_0_4),
                 read(both, UP_TO_0_4),
+                read(western, UP_TO_0_8),
+                read(western, UP_TO_0_7),
+                read(western, UP_TO_0_4),
                 plain(setup, OldSplit.EQUAL_ROWS_TOGETHER),
                 plain(setup, OldSplit.ROW_BY_ROW),
                 read(setup, splitBy(UP_TO_0_5, null)),
@@ -129,6 +133,11 @@ public final class OldData {
     /** Release 0.3 let quotes enclose cells in every file. */
     private static Source quoted(Source source) {
         return source instanceof Csv csv && csv.quotes() == null ? csv.quotes(true) : source;
+    }
+
+    /** Up to 0.8.0, one byte that is not UTF-8 made all of a file Windows-1252. */
+    private static Source western(Source source) {
+        return source instanceof Csv csv && csv.charset() == null ? csv.charset("windows-1252") : source;
     }
 
     /** Releases 0.1 and 0.2 read plain CSV, and the labels of LIBSVM files as classes. */

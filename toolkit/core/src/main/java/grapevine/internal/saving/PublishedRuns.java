@@ -1,8 +1,11 @@
 package grapevine.internal.saving;
 
 import com.google.gson.JsonParseException;
-import grapevine.base.internal.files.LfsPointer;
 import grapevine.base.internal.stored.Persistent;
+import grapevine.base.internal.tables.CellFile;
+import grapevine.base.internal.tables.CellRow;
+import grapevine.base.internal.tables.CellTable;
+import grapevine.base.internal.tables.CellText;
 import grapevine.charts.internal.csv.SpreadsheetCsv;
 import grapevine.core.History;
 import grapevine.core.Measurement;
@@ -23,7 +26,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,10 +42,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.apache.commons.csv.CSVFormat;
-import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVPrinter;
-import org.apache.commons.csv.CSVRecord;
 
 /**
  * The numbers of the runs of a sweep or a claim, as {@code Results.publish} writes them: a CSV file with a line per run. With curves, the
@@ -58,8 +59,11 @@ public final class PublishedRuns {
     private static final int LARGEST = 1 << 27; // bytes, about a million runs
     private static final int KEY = 13; // characters of a UUID, which are 48 random bits
 
-    /** A last column, which a file has only if a run has a user's code. */
+    /** A column after the metrics, which a file has only if a run has a user's code. */
     private static final String FIRST_ROUNDS = "firstRounds.json";
+
+    /** The very last column. Only the last line has a value in it: the number of the file's other cells that have one. */
+    private static final String CELLS = "cells.count";
 
     public static final MathContext CURVE = new MathContext(5); // digits of earlier measurements
 
@@ -150,29 +154,34 @@ public final class PublishedRuns {
     /** Whether these are the files that it has read, and none has changed. */
     public boolean isOf(List<Path> now) {
         return List.copyOf(checksums.keySet()).equals(now)
-                && now.stream().allMatch(file -> checksums.get(file).equals(key(text(file))));
+                && now.stream().allMatch(file -> checksums.get(file).equals(checksum(file)));
     }
 
     private void read(Path file) {
-        String text = text(file);
-        checksums.put(file, key(text));
-        CSVFormat format = CSVFormat.DEFAULT
-                .builder()
-                .setHeader()
-                .setSkipHeaderRecord(true)
-                .get();
-        try (CSVParser lines = CSVParser.parse(text, format)) {
-            Records.require(!LfsPointer.is(file), LfsPointer.DESCRIPTION);
-            List<String> header = lines.getHeaderNames();
+        checksums.put(file, checksum(file));
+        try {
+            CellFile opened = new CellFile(file, "runs", LARGEST / 1_000_000 + 1);
+            CellTable table = opened.withHeader(COLUMNS.get(0));
+            List<String> header = table.filled().isEmpty()
+                    ? List.of()
+                    : List.copyOf(table.filled().get(0).used());
             if (!header.stream().limit(COLUMNS.size()).toList().equals(COLUMNS))
                 throw new IllegalArgumentException("its first columns are not " + String.join(", ", COLUMNS));
+            List<Line> lines = table.filled().stream()
+                    .skip(1)
+                    .map(row -> new Line(row, header))
+                    .toList();
+            for (Line line : lines)
+                if (line.row().cells().size() < header.size() || line.row().width() > header.size())
+                    throw damaged(line, "has other columns");
+            Records.require(
+                    header.contains(CELLS) || opened.endsWithLine(), "it is cut within its last line; copy it again");
             List<String> metrics = header.stream()
                     .skip(COLUMNS.size())
-                    .filter(name -> !name.equals(FIRST_ROUNDS))
+                    .filter(name -> !name.equals(FIRST_ROUNDS) && !name.equals(CELLS))
                     .toList();
-            List<CSVRecord> run = new ArrayList<>();
-            for (CSVRecord line : lines) {
-                if (!line.isConsistent()) throw damaged(line, "has other columns");
+            List<Line> run = new ArrayList<>();
+            for (Line line : lines) {
                 if (!run.isEmpty() && !run.get(0).get("key").equals(line.get("key")))
                     throw damaged(line, "needs to go on with the run before it");
                 run.add(line);
@@ -181,27 +190,68 @@ public final class PublishedRuns {
                 run.clear();
             }
             if (!run.isEmpty()) throw damaged(run.get(0), "begins a run that has no end");
-        } catch (IOException | IllegalArgumentException | JsonParseException | UncheckedIOException damaged) {
+            if (header.contains(CELLS)) requireCount(lines, header.indexOf(CELLS));
+        } catch (IOException | IllegalArgumentException | JsonParseException damaged) {
             throw new IllegalArgumentException(
                     call + " needs a file that results.publish(path) wrote, got " + file + ": "
-                            + Quoted.of(damaged.getMessage()),
+                            + (damaged.getClass() == IllegalArgumentException.class
+                                    ? damaged.getMessage()
+                                    : Quoted.of(damaged.getMessage())),
                     damaged);
         }
     }
 
-    private String text(Path file) {
+    /** A line of a file. A spreadsheet may have given its numbers decimal commas. */
+    private record Line(CellRow row, List<String> header) {
+        String get(String column) {
+            return header.contains(column) ? row.cell(header.indexOf(column)) : "";
+        }
+
+        double number(String column) {
+            return Double.parseDouble(get(column).replace(',', '.'));
+        }
+    }
+
+    /** Files that were joined have a count at the end of each. */
+    private static void requireCount(List<Line> lines, int column) {
+        long cells = 0;
+        for (Line line : lines) {
+            cells += filled(line.row().cells().subList(0, column));
+            String count = line.row().cell(column);
+            if (count.isEmpty()) continue;
+            if (!count.equals(Long.toString(cells)))
+                throw damaged(
+                        line,
+                        "counts " + Quoted.of(count) + " values, but " + cells
+                                + " are there; copy the file again, or remove the column " + CELLS
+                                + " if you have edited it");
+            cells = 0;
+        }
+        Records.require(
+                cells == 0 && !lines.isEmpty(),
+                "it is cut, since its last line has no " + CELLS
+                        + "; copy it again, or remove that column if you have edited it");
+    }
+
+    private static long filled(List<?> cells) {
+        return cells.stream()
+                .filter(cell -> !CellText.strip(cell.toString()).isEmpty())
+                .count();
+    }
+
+    private String checksum(Path file) {
         try {
             Records.require(
                     Files.size(file) <= LARGEST,
                     call + " needs a file of at most " + LARGEST + " bytes, got " + Files.size(file));
-            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+            return DigestUtils.sha256Hex(Files.readAllBytes(file));
         } catch (IOException e) {
             throw new UncheckedIOException(call + " needs a file that can be read, got " + file + ": " + e, e);
         }
     }
 
-    private static IllegalArgumentException damaged(CSVRecord line, String how) {
-        return new IllegalArgumentException("line " + (line.getRecordNumber() + 1) + " " + how);
+    private static IllegalArgumentException damaged(Line line, String how) {
+        return new IllegalArgumentException("line " + line.row().line() + " " + how);
     }
 
     private void add(Entry entry, Path file) {
@@ -209,13 +259,13 @@ public final class PublishedRuns {
         files.put(entry, file);
     }
 
-    private static Entry entry(List<CSVRecord> lines, List<String> metrics) {
+    private static Entry entry(List<Line> lines, List<String> metrics) {
         List<Measurement> rows = new ArrayList<>();
-        for (CSVRecord line : lines) {
+        for (Line line : lines) {
             Map<String, double[]> values = new LinkedHashMap<>();
             for (String metric : metrics)
                 if (!line.get(metric).isEmpty())
-                    values.put(SpreadsheetCsv.unescape(metric), new double[] {Double.parseDouble(line.get(metric))});
+                    values.put(SpreadsheetCsv.unescape(metric), new double[] {line.number(metric)});
             if (values.isEmpty() == line.get("diverged").isEmpty() || (values.isEmpty() && lines.size() > 1))
                 throw damaged(line, "needs scores or \"diverged\"");
             if (values.isEmpty()) continue;
@@ -226,20 +276,20 @@ public final class PublishedRuns {
                     round,
                     Long.parseLong(line.get("messages")),
                     Long.parseLong(line.get("bytes")),
-                    Double.parseDouble(line.get("seconds")),
-                    Double.parseDouble(line.get("time")),
+                    line.number("seconds"),
+                    line.number("time"),
                     values));
         }
-        CSVRecord last = lines.get(lines.size() - 1);
+        Line last = lines.get(lines.size() - 1);
         String[] data = last.get("data").split(COPY, 2);
         return new Entry(
                 SpreadsheetCsv.unescape(last.get("run")),
                 last.get("key"),
                 data[0],
                 Integer.parseInt(last.get("revision")),
-                Double.parseDouble(last.get("seconds")),
+                last.number("seconds"),
                 rows,
-                last.isMapped(FIRST_ROUNDS) ? SavedRuns.GSON.fromJson(last.get(FIRST_ROUNDS), FirstRounds.class) : null,
+                SavedRuns.GSON.fromJson(last.get(FIRST_ROUNDS), FirstRounds.class),
                 null,
                 data.length == 1 ? "" : data[1]);
     }
@@ -385,7 +435,7 @@ public final class PublishedRuns {
                 .distinct()
                 .toList();
         for (String metric : metrics)
-            if (COLUMNS.contains(metric) || metric.equals(FIRST_ROUNDS))
+            if (COLUMNS.contains(metric) || metric.equals(FIRST_ROUNDS) || metric.equals(CELLS))
                 throw new IllegalArgumentException(
                         "publish(path) needs metrics with other names than its columns, got " + Quoted.of(metric));
         StringBuilder text = new StringBuilder();
@@ -395,16 +445,21 @@ public final class PublishedRuns {
             metrics.stream().map(SpreadsheetCsv::escape).forEach(header::add);
             boolean ownCode = entries.stream().anyMatch(entry -> entry.first() != null);
             if (ownCode) header.add(FIRST_ROUNDS);
+            if (!entries.isEmpty()) header.add(CELLS);
             csv.printRecord(header);
+            long cells = 0;
+            int written = 0;
             for (Entry entry : entries) {
-                for (int row = 0; row < entry.rows().size() - 1; row++) {
-                    List<Object> line = earlierLine(entry, entry.rows().get(row), metrics);
-                    if (ownCode) line.add("");
+                written++;
+                for (int row = 0, last = Math.max(0, entry.rows().size() - 1); row <= last; row++) {
+                    List<Object> line =
+                            row < last ? earlierLine(entry, entry.rows().get(row), metrics) : line(entry, metrics);
+                    if (ownCode)
+                        line.add(row < last || entry.first() == null ? "" : SavedRuns.GSON.toJson(entry.first()));
+                    cells += filled(line);
+                    line.add(row == last && written == entries.size() ? Long.toString(cells) : "");
                     csv.printRecord(line);
                 }
-                List<Object> line = line(entry, metrics);
-                if (ownCode) line.add(entry.first() == null ? "" : SavedRuns.GSON.toJson(entry.first()));
-                csv.printRecord(line);
             }
             WholeFile.write(file, beside -> Files.writeString(beside, text));
         } catch (IOException e) {

@@ -2,6 +2,7 @@ package grapevine.internal.saving;
 
 import com.google.gson.JsonParseException;
 import grapevine.base.internal.UserNotes;
+import grapevine.base.internal.files.TextDecoder;
 import grapevine.base.internal.stored.Persistent;
 import grapevine.core.Records;
 import grapevine.internal.stored.Corrections;
@@ -43,7 +44,7 @@ public final class SavedNumbers {
         String damaged =
                 "numbers(name, compute) needs a file that it wrote, got " + file + "; delete it to compute it again";
         Records.require(Files.size(file) <= LARGEST, damaged);
-        String json = Files.readString(file).replaceFirst("^\uFEFF", "");
+        String json = TextDecoder.text(file);
         Stored stored;
         try {
             stored = SavedRuns.GSON.fromJson(

@@ -1,7 +1,6 @@
 package grapevine.internal.stored;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import grapevine.base.internal.files.TextDecoder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,7 +23,7 @@ public final class VerifiedResults {
      * @param results a text that identifies its results of earlier revisions; blanks and line breaks do not count
      */
     public static String line(Path file, String results) {
-        String hash = DigestUtils.sha256Hex(results.replaceAll("[\\s\\uFEFF]", ""));
+        String hash = DigestUtils.sha256Hex(results.replaceAll("\\s", ""));
         return Corrections.REVISION + " " + hash.substring(0, DIGITS) + " " + file.getFileName();
     }
 
@@ -33,10 +32,7 @@ public final class VerifiedResults {
         Path list = file.resolveSibling(LIST);
         if (!Files.isRegularFile(list)) return false;
         try {
-            return new String(Files.readAllBytes(list), UTF_8)
-                    .lines()
-                    .map(String::strip)
-                    .anyMatch(line(file, results)::equals);
+            return TextDecoder.text(list).lines().map(String::strip).anyMatch(line(file, results)::equals);
         } catch (IOException e) {
             throw new UncheckedIOException("saved results need a list that can be read, got " + list + ": " + e, e);
         }

@@ -11,9 +11,11 @@ import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.regex.Pattern;
 import org.apache.commons.io.ByteOrderMark;
 import org.apache.commons.io.IOUtils;
 import org.apache.commons.io.input.BOMInputStream;
@@ -28,11 +30,16 @@ public final class TextDecoder extends Reader {
     /** What to do about a file whose reader takes no name of an encoding. */
     public static final String SAVE_AS_UTF_8 = "save it in UTF-8";
 
-    private static final Charset WESTERN = Charset.forName("windows-1252");
+    /** The encoding in which Excel saves in the languages of Western Europe. */
+    public static final Charset WESTERN = Charset.forName("windows-1252");
+
     private static final int BLOCK = 1 << 13, SAMPLE = 1 << 16; // bytes
 
-    /** ICU's confidence, out of 100: the most that it has without any evidence, and the least that counts as some. */
-    private static final int NO_EVIDENCE = 15, LIKELY = 30;
+    /** ICU's confidence, out of 100: that for UTF-16 after one stray zero, and the least for a language. */
+    private static final int NO_EVIDENCE = 20, LIKELY = 30;
+
+    /** Five different bytes beyond ASCII in a row, which no word in Windows-1252 has. */
+    private static final Pattern FOREIGN_WORD = Pattern.compile("(?:([\\x81-\\x9F\\xA1-\\xFF])(?!\\1)){5}");
 
     private static final char INVALID = '\uFFFF'; // Unicode reserves it for such uses
 
@@ -134,12 +141,16 @@ public final class TextDecoder extends Reader {
                 return Charset.forName(match.getName());
         guessed = true;
         if (presumed != null) return presumed;
-        boolean latin = Arrays.stream(matches)
-                .anyMatch(match -> match.getName().matches("ISO-8859-[129]|windows-125[024]")
-                        && match.getConfidence() > NO_EVIDENCE);
-        if (latin || matches.length == 0 || matches[0].getConfidence() < LIKELY) return WESTERN;
+        boolean western = Arrays.stream(matches)
+                .anyMatch(
+                        match -> match.getName().matches("ISO-8859-1|windows-1252") && match.getConfidence() >= LIKELY);
+        if (western
+                || !FOREIGN_WORD
+                        .matcher(new String(sample, StandardCharsets.ISO_8859_1))
+                        .find()) return WESTERN;
+        boolean named = matches.length > 0 && matches[0].getConfidence() >= LIKELY;
         throw new WrongEncoding(name + " needs text in UTF-8 or " + WESTERN + ", got what looks like "
-                + matches[0].getName() + "; " + remedy);
+                + (named ? matches[0].getName() : "another script") + "; " + remedy);
     }
 
     private void decodeAs(Charset found) {

@@ -149,6 +149,11 @@ public final class CsvSniffer {
         if (layout.rows().size() < 2) return start == 0;
         if (layout.separator().equals(RowParser.SPACES) || lines.get(start).startsWith("# "))
             return layout.hasNumber(1);
+        List<CellRow> rows = layout.rows().stream()
+                .limit(3)
+                .map(cells -> new CellRow(0, List.of(cells)))
+                .toList();
+        if (CellTable.namesGroups(rows, 0)) return false;
         return !lines.get(start + 1).isBlank() || layout.hasNumber(1) || !layout.hasNumber(2);
     }
 

@@ -5,18 +5,24 @@ import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.apache.commons.csv.CSVException;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVRecord;
 
-/** Splits text into rows of stripped cells. Commons CSV reads the rows with quotes; the others need no parser. */
+/** Splits text into rows of stripped cells. Commons CSV reads those with a separator, a quote or a line break in a cell. */
 public final class RowParser {
     /** The separator that stands for any run of spaces. */
     public static final String SPACES = " ";
 
+    private static final int NARROW = 3, SAMPLE = 200; // columns, lines
+
+    private final Set<String> known = new HashSet<>(); // the first cells of a narrow table, after their columns
     private final BufferedReader text;
     private final String separator, between;
     private final boolean quotes;
@@ -57,8 +63,12 @@ public final class RowParser {
     public String[] next() throws IOException {
         if (peek() == null) return null;
         firstLine = lines + 1;
-        String[] cells = quotes && pending.indexOf('"') >= 0 ? nextRecord() : take().split(between, -1);
+        String[] cells = pending.split(between, -1);
+        if (quotes && pending.indexOf('"') >= 0 && !unquote(cells)) cells = nextRecord();
+        else take();
         for (int c = 0; c < cells.length; c++) cells[c] = CellText.strip(cells[c]);
+        if (lines < SAMPLE && cells.length <= NARROW)
+            for (int c = 0; c < cells.length; c++) known.add(c + ":" + cells[c]);
         if (!separator.equals(SPACES)) return cells;
         if (used(cells) == 0) return new String[] {""};
         return Arrays.stream(cells).filter(cell -> !cell.isEmpty()).toArray(String[]::new);
@@ -71,8 +81,20 @@ public final class RowParser {
         return row;
     }
 
+    /** Removes the quotes around whole pieces of a line; false if it has others. */
+    private boolean unquote(String[] pieces) {
+        for (int c = 0; c < pieces.length; c++) {
+            int first = pieces[c].indexOf('"'), last = pieces[c].length() - 1;
+            if (first < 0) continue;
+            sawQuote |= pieces[c].substring(0, first).isBlank();
+            if (first > 0 || pieces[c].indexOf('"', 1) != last) return false;
+            pieces[c] = pieces[c].substring(1, last);
+        }
+        return true;
+    }
+
     private String[] nextRecord() throws IOException {
-        sawQuote |= pending.stripLeading().startsWith("\"") || pending.contains(separator + '"');
+        sawQuote |= pending.contains(separator + '"');
         if (records == null)
             records = CSVFormat.RFC4180
                     .builder()
@@ -84,7 +106,7 @@ public final class RowParser {
         try {
             String[] cells = records.next().values();
             for (int c = 0; c < cells.length && joined == null && lines > firstLine; c++)
-                if (holdsRows(cells[c], c, cells.length)) joined = "lines " + firstLine + " to " + lines;
+                if (holdsRows(cells, c)) joined = "lines " + firstLine + " to " + lines;
             return cells;
         } catch (UncheckedIOException e) {
             throw e.getCause();
@@ -92,22 +114,26 @@ public final class RowParser {
     }
 
     /** A stray quote swallows the rows up to the next one, so that each line of a cell has the separators of a row. */
-    private boolean holdsRows(String cell, int column, int width) {
-        if (width == 1 || separator.equals(SPACES) || cell.indexOf('\n') < 0) return false;
-        String[] pieces = cell.split(between + "|\n", -1);
-        List<String> parts = (separator.repeat(column) + cell + separator.repeat(width - 1 - column))
+    private boolean holdsRows(String[] cells, int column) {
+        int width = cells.length;
+        if (width == 1 || separator.equals(SPACES) || cells[column].indexOf('\n') < 0) return false;
+        List<String[]> rows = (separator.repeat(column) + cells[column] + separator.repeat(width - 1 - column))
                 .lines()
                 .filter(line -> !line.isBlank())
+                .map(line -> line.split(between, -1))
                 .toList();
-        long full = parts.stream()
-                .filter(line -> line.split(between, -1).length == width)
-                .count();
-        if (separator.equals("\t")) return parts.size() > 1 && 2 * full > parts.size();
-        long spaced = cell.split(between + "(?=\\s)", -1).length - 1L, all = cell.split(between, -1).length - 1L;
-        boolean prose = width <= 3
-                && 2 * spaced > all
-                && Arrays.stream(pieces).map(String::strip).noneMatch(CellText::isNumber);
-        return parts.size() > 1 && full == parts.size() && !prose;
+        long full = rows.stream().filter(row -> row.length == width).count();
+        if (separator.equals("\t")) return rows.size() > 1 && 2 * full > rows.size();
+        if (rows.size() < 2 || full < rows.size()) return false;
+        // In a narrow table, a text may have these separators by chance, but hardly the values of another column.
+        return width > NARROW
+                || (width == NARROW && rows.size() > 2)
+                || IntStream.range(0, width).filter(c -> c != column).anyMatch(c -> rows.stream()
+                        .map(row -> row[c].strip())
+                        .anyMatch(piece -> !piece.isEmpty()
+                                && (piece.equals(cells[c])
+                                        || known.contains(c + ":" + piece)
+                                        || (CellText.isNumber(piece) && CellText.isNumber(cells[c])))));
     }
 
     /** Gives the parser no more than the line that it needs. */

@@ -84,7 +84,7 @@ public final class SheetSurvey {
         isText = type.equals("str");
         if (type.equals("d")) throw new IOException("dates in the form of Strict Open XML");
         int next = address.isEmpty() ? column + 1 : new CellAddress(address).getColumn();
-        if (next >= MAX_COLUMNS || address.length() > "XFD1048576".length())
+        if (next >= MAX_COLUMNS || (address.length() > 3 && Character.isLetter(address.charAt(3))))
             throw new IOException("more than " + MAX_COLUMNS + " columns");
         if (next <= column) throw new IOException("cells out of order");
         column = next;

@@ -1,6 +1,7 @@
 package grapevine.data.internal.formats;
 
 import grapevine.core.Quoted;
+import grapevine.core.internal.NpyHeader;
 import grapevine.data.internal.io.Reading;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -12,26 +13,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.function.ObjIntConsumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Reads one array of numbers or strings in NumPy's format, in either byte order and memory layout, without a copy and
  * without an engine. Pickled objects are refused.
  */
 final class NpyReader {
-    static final String MAGIC = "\u0093NUMPY";
 
     static final String PICKLED =
             "pickled objects, which can run code and are never opened; save array.astype(float) or array.astype(str), and a dictionary with numpy.savez(file, **dictionary)";
 
     private static final String OBJECTS = "'|O'";
-    private static final int LONGEST_HEADER = 10_000;
     private static final int BUFFER = 1 << 16;
-    private static final Pattern TYPE = Pattern.compile("'descr': *'([<>|=])(b1|[iu][1248]|f[248]|[US][1-9]\\d{0,3})'");
-    private static final Pattern SHAPE = Pattern.compile("'shape': *\\(((?:\\d{1,9}L?, *){0,31}(?:\\d{1,9}L?)?)\\)");
-    private static final Pattern FORTRAN = Pattern.compile("'fortran_order': *(True|False)");
-    private static final Pattern DIGITS = Pattern.compile("\\d+");
 
     private final String name;
     private final DataInputStream in;
@@ -45,35 +38,22 @@ final class NpyReader {
     NpyReader(String name, InputStream stream) throws IOException {
         this.name = name;
         in = new DataInputStream(stream);
-        String header = header(name, in);
-        Matcher kind = TYPE.matcher(header), sizes = SHAPE.matcher(header), layout = FORTRAN.matcher(header);
-        if (header.contains(OBJECTS)) throw error("numbers or strings", PICKLED);
-        if (!kind.find() || !sizes.find() || !layout.find())
-            throw error("real numbers or strings", Quoted.of(header.strip()));
-        order = kind.group(1).equals(">") ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN;
-        type = kind.group(2);
+        NpyHeader header = NpyHeader.read(in, (needs, got) -> error(name, needs, got));
+        if (header.text().contains(OBJECTS)) throw error("numbers or strings", PICKLED);
+        if (header.type().isEmpty()) throw error("real numbers or strings", Quoted.of(header.text()));
+        order = header.type().startsWith(">") ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN;
+        type = header.type().substring(1);
         itemBytes = Integer.parseInt(type.substring(1)) * (type.startsWith("U") ? 4 : 1);
-        fortran = layout.group(1).equals("True");
-        shape = DIGITS.matcher(sizes.group(1))
-                .results()
-                .map(size -> Integer.valueOf(size.group()))
-                .toList();
+        fortran = header.fortran();
+        shape = header.shape();
         if (shape.isEmpty() || shape.contains(0)) throw error("at least 1 row and column", "the shape " + shape);
     }
 
     /** Whether the array holds Python objects, such as a dictionary. */
     static boolean isPickled(String name, InputStream stream) throws IOException {
-        return header(name, new DataInputStream(stream)).contains(OBJECTS);
-    }
-
-    private static String header(String name, DataInputStream in) throws IOException {
-        if (!new String(in.readNBytes(MAGIC.length()), StandardCharsets.ISO_8859_1).equals(MAGIC))
-            throw error(name, "an array that NumPy saved", "something else");
-        int version = in.readUnsignedShort() >> 8;
-        int length = version == 1 ? Character.reverseBytes(in.readChar()) : Integer.reverseBytes(in.readInt());
-        if (length < 0 || length > LONGEST_HEADER)
-            throw error(name, "a header of at most " + LONGEST_HEADER + " bytes", Integer.toUnsignedString(length));
-        return new String(in.readNBytes(length), StandardCharsets.ISO_8859_1);
+        return NpyHeader.read(stream, (needs, got) -> error(name, needs, got))
+                .text()
+                .contains(OBJECTS);
     }
 
     List<Integer> shape() {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.core.internal.NpyHeader;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ class NpyReaderTest {
     @Test
     void aHugeShapeTakesNoMemory() {
         String header = "{'descr': '<f4', 'fortran_order': False, 'shape': (999999999, 65536, 65536), }";
-        byte[] bytes = (NpyReader.MAGIC + "\1\0" + (char) header.length() + "\0" + header)
+        byte[] bytes = (NpyHeader.MAGIC + "\1\0" + (char) header.length() + "\0" + header)
                 .getBytes(StandardCharsets.ISO_8859_1);
         assertTrue(refusal(() -> new NpyReader("x", new ByteArrayInputStream(bytes)).floats())
                 .startsWith("x needs room"));

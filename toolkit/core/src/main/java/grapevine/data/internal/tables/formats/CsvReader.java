@@ -4,6 +4,7 @@ import grapevine.base.internal.UserNotes;
 import grapevine.base.internal.tables.CsvLayout;
 import grapevine.base.internal.tables.CsvSniffer;
 import grapevine.base.internal.tables.RowParser;
+import grapevine.core.Records;
 import grapevine.data.internal.io.Reading;
 import grapevine.data.internal.tables.Advice;
 import grapevine.data.internal.tables.Cells;
@@ -160,6 +161,8 @@ final class CsvReader {
     private TextTable emptyTable(HeaderRow header, CsvLayout layout, boolean named) {
         List<String> first = List.of(layout.first());
         String place = input.name() + " line " + (first.isEmpty() ? 1 : layout.start() + 1);
+        Records.require(
+                !first.isEmpty() || !selection.needed().isEmpty(), input.name() + " needs a table, got an empty file");
         List<String> names = new ArrayList<>(header.names(first, layout.body(), named, place));
         if (layout.hasRowNames()
                 && (named || (dialect.hasHeader() && dialect.columns().isEmpty()))) names.add(0, "");

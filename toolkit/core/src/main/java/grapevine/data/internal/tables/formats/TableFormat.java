@@ -50,7 +50,7 @@ enum TableFormat {
         String head;
         try (TextFile text = new TextFile(file)) {
             char[] first = new char[HEAD];
-            head = new String(first, 0, IOUtils.read(text.reader(name, dialect, advice), first));
+            head = new String(first, 0, IOUtils.read(text.reader(name, dialect, advice, true), first));
         }
         foreign.refuseMarkup(head);
         if (JsonParsers.isJson(name, head, head.length() < HEAD)) return JSON;

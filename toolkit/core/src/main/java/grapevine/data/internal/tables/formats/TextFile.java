@@ -1,6 +1,7 @@
 package grapevine.data.internal.tables.formats;
 
 import grapevine.base.internal.files.TextDecoder;
+import grapevine.base.internal.tables.CellFile;
 import grapevine.data.internal.io.Archive;
 import grapevine.data.internal.tables.Advice;
 import grapevine.data.internal.tables.Dialect;
@@ -13,7 +14,6 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.zip.GZIPInputStream;
 import org.apache.commons.io.input.BoundedInputStream;
 
 /** An open text file of a table, gzip'ed or not. It is read once: as its first bytes, or as text. */
@@ -36,9 +36,7 @@ final class TextFile implements AutoCloseable {
 
     private InputStream unpacked() throws IOException {
         InputStream bytes = new BufferedInputStream(counted);
-        bytes.mark(2);
-        gzip = (bytes.read() | (bytes.read() << 8)) == GZIPInputStream.GZIP_MAGIC;
-        bytes.reset();
+        gzip = CellFile.isGzip(bytes);
         return gzip ? Archive.gunzipTable(file, bytes) : bytes;
     }
 
@@ -53,14 +51,20 @@ final class TextFile implements AutoCloseable {
     }
 
     BufferedReader reader(TableInput input) throws IOException {
-        return reader(input.name(), input.dialect(), input.advice());
+        return reader(
+                input.name(), input.dialect(), input.advice(), input.selection().lenient());
     }
 
-    /** Its text. The encoding of another file counts only if this one is not in Unicode. */
-    BufferedReader reader(String name, Dialect dialect, Advice advice) throws IOException {
+    /** Its text. The encoding of another file counts only if this one is not in Unicode. If lenient, no script is refused. */
+    BufferedReader reader(String name, Dialect dialect, Advice advice, boolean lenient) throws IOException {
         Charset charset = dialect.charset() == null ? null : Charset.forName(dialect.charset());
         String remedy = TextDecoder.SAVE_AS_UTF_8 + advice.orCall("charset(name) with its encoding");
-        decoder = new TextDecoder(unpacked(), name, dialect.hint() ? null : charset, charset, remedy);
+        decoder = new TextDecoder(
+                unpacked(),
+                name,
+                dialect.hint() ? null : charset,
+                charset == null && lenient ? TextDecoder.WESTERN : charset,
+                remedy);
         return new BufferedReader(decoder, BUFFER);
     }
 
