@@ -81,6 +81,13 @@ class PeopleAndSeriesTest {
     }
 
     @Test
+    void anIdThatMostRowsHaveIsTrainedOn() throws IOException {
+        Path file = people("patient", k -> k < 24 ? "unknown" : "P" + k, true).file();
+        for (int seed = 0; seed < 20; seed++)
+            assertEquals(10, new Csv(file, "label", seed).read().test().size());
+    }
+
+    @Test
     void aFewCategoriesAreNoPeople() throws IOException {
         assertEquals(
                 5,

@@ -58,13 +58,20 @@ final class BlockSplit {
         return split;
     }
 
-    /** A random fifth of each client's groups. A group with rows at several clients counts for that of its first row. */
-    static BlockSplit groups(String name, String column, int[] groups, int[] clients, long seed) {
-        int count = counts(groups).length;
+    /** A random fifth of each client's groups. A group with rows at several clients counts for that of its first row.
+     *
+     * @param largest a group with a larger share of all rows is for training
+     */
+    static BlockSplit groups(String name, String column, int[] groups, int[] clients, long seed, double largest) {
+        int[] rows = counts(groups);
+        int count = rows.length;
         int[] home = new int[count];
         for (int row = groups.length - 1; row >= 0; row--) home[groups[row]] = clients[row];
         int[] sizes = counts(home), seen = new int[sizes.length], position = new int[count];
-        for (int group : Pools.order(count, new SplittableRandom(seed))) position[group] = seen[home[group]]++;
+        int[] order = Pools.order(count, new SplittableRandom(seed));
+        IntArrays.mergeSort(
+                order, (a, b) -> Boolean.compare(rows[b] > largest * groups.length, rows[a] > largest * groups.length));
+        for (int group : order) position[group] = seen[home[group]]++;
         double[] place = new double[groups.length];
         boolean[] tested = new boolean[groups.length];
         for (int row = 0; row < groups.length; row++) {

@@ -25,6 +25,8 @@ import java.util.stream.Stream;
 
 /** Decides which rows of a table give the training and the test examples, and which rows make up each of these. */
 final class ExampleRows {
+    /** An id with a larger share of the rows, such as "unknown", would be most of the test set. */
+    private static final double LARGEST_GROUP = 0.35;
 
     /** The row with the label of each example. There are no test examples if other files give them. */
     int[] train, test;
@@ -194,7 +196,7 @@ final class ExampleRows {
 
         } else {
             blocks = choices.groups() != null
-                    ? BlockSplit.groups(name, choices.groups(), ids.get(0), sites, options.seed())
+                    ? BlockSplit.groups(name, choices.groups(), ids.get(0), sites, options.seed(), 1)
                     : BlockSplit.latest(name, RowKeys.ranks(times, rows), sites);
             train = blocks.train;
             test = blocks.test;
@@ -258,7 +260,7 @@ final class ExampleRows {
     /** Whole groups, joined where they share a record. If that leaves a site or many test rows' classes untrained, the user has to choose. */
     private BlockSplit groups(int[] records, TypedColumn label, int[] sites) {
         BlockSplit blocks = BlockSplit.groups(
-                name, choices.groups(), GroupColumn.joined(ids.get(0), records), sites, options.seed());
+                name, choices.groups(), GroupColumn.joined(ids.get(0), records), sites, options.seed(), LARGEST_GROUP);
         boolean idleSite =
                 IntStream.of(blocks.train).map(row -> sites[row]).distinct().count()
                         < IntStream.of(sites).distinct().count();

@@ -1,5 +1,7 @@
 package grapevine.data.internal.tables.loading;
 
+import grapevine.data.internal.tables.ColumnEncoding;
+import java.util.regex.Matcher;
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.DateParser;
 import grapevine.data.internal.tables.Declared;
@@ -31,13 +33,16 @@ import tech.tablesaw.columns.Column;
 
 /** Makes a table of tablesaw from the cells of files, with a type for each column. */
 final class PlainTable {
-    private static final int FEW = 12, RARE = 20, SAMPLE = 100;
+    private static final int FEW = 12,  SAMPLE = 100;
     private static final long MILLIS_PER_DAY = 86_400_000;
 
     /** Numbers that results may have, although no feature can. */
     private static final Pattern UNBOUNDED = Pattern.compile("(?i)[-+]?(inf|infinity|∞|\\d+([.,]\\d*)?e\\+?\\d{2,3})");
 
-    private final TableOptions options;
+    /** As PyTorch and NumPy print a number, such as {@code tensor(0.71)}. */
+private static final Pattern PRINTED = Pattern.compile("(?:tensor|np\\.\\w+)\\((-?\\d+\\.?\\d*(?:e[-+]\\d+)?)(?:, [^\\[]*)?\\)");
+
+private final TableOptions options;
     private final Report report;
 
     private PlainTable(TableOptions options, Report report) {
@@ -99,7 +104,7 @@ final class PlainTable {
         Declared declared = Declared.of(parts);
         if (words || declared == Declared.CATEGORIES) return texts(name, parts, true);
         NumericColumn numbers = NumericColumn.numbers(parts, options.format());
-        numbers.parts().forEach(part -> part.readInvalid(PlainTable::unbounded));
+        numbers.parts().forEach(part -> part.readInvalid(PlainTable::otherNumber));
         if (parts.get(0).firstCode() >= 0 && !options.settled().trusts(name)) return texts(name, parts, false);
         if (numbers.isValid())
             return declared == Declared.TEXT
@@ -127,12 +132,13 @@ final class PlainTable {
     private static boolean isSpoiled(NumericColumn column, int different) {
         int rows = column.valid() + column.invalid();
         if (different <= FEW && 2 * different <= rows && column.invalid() != 1) return false;
-        return RARE * column.invalid() <= Math.max(rows, RARE)
-                || Arrays.stream(column.values()).anyMatch(value -> value % 1 > 0);
+        return column.type() == ColumnEncoding.Type.DATE || (column.invalid() == 0 && 2 * different > rows) || Arrays.stream(column.values()).anyMatch(value -> Math.abs(value % 1) > 0);
     }
 
-    /** NaN unless the cell is infinite or beyond the range of a float. */
-    private static double unbounded(String cell) {
+    /** NaN unless the cell is infinite, beyond the range of a float, or printed by Python. */
+private static double otherNumber(String cell) {
+Matcher printed = PRINTED.matcher(cell);
+if (printed.matches()) return Double.parseDouble(printed.group(1));
         if (!UNBOUNDED.matcher(cell).matches()) return Double.NaN;
         return Double.parseDouble(cell.replace(',', '.').replaceFirst("(?i)inf(inity)?|∞", "Infinity"));
     }
