@@ -388,7 +388,7 @@ public final class Experiment {
      * that it starts by predicting as it did. A new word, label or target starts with the weights 0, and a new class
      * with the mean of the saved ones. Other columns, types and units are refused.
      *
-     * <p>This needs dense layers at both ends. With other layers, the data must have the same order, and the weights
+     * <p>This needs dense layers at both ends that are not frozen. With other layers, the data must have the same order, and the weights
      * stay as they are if the data are standardised as the saved ones were. A block that computes something else from
      * the same weights is refused. Weights from PyTorch carry no names of classes, and are used as they are.
      *

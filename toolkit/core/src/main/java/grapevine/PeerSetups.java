@@ -221,7 +221,7 @@ public final class PeerSetups {
             if (known == null) return setup.plan();
             return setup.with("model", new FromData.Own(() -> {
                         var block = known.block().get();
-                        WarmStart.setUntrained(block, () -> known);
+                        WarmStart.setUntrained(block, known::weights);
                         return block;
                     }))
                     .plan();

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.nn.Activation;
+import ai.djl.nn.Block;
 import ai.djl.nn.SequentialBlock;
 import grapevine.channel.TopK;
 import grapevine.data.Csv;
@@ -258,6 +259,25 @@ class StartFromTest {
                 1e-4);
         bent.data(ab).run(1).model().save(file);
         assertReason("give the table the features a, b", bent.data(ba).startFrom(file));
+    }
+
+    @Test
+    void aFrozenLayerKeepsTheWeightsOfTheFile() throws IOException {
+        Experiment frozen = RING.model(() -> {
+            Block first = Models.affine(2);
+            first.freezeParameters(true);
+            return new SequentialBlock().add(first).add(Models.affine(1));
+        });
+        var model = frozen.data(table("small", "a,y\n1.5,1\n2,5\n3,2\n1,9\n"))
+                .run(1)
+                .model();
+        var start = frozen.data(table("large", "a,y\n4.5,1\n2,5\n7,2\n1,9\n"))
+                .startFrom(model.save(file))
+                .run(0)
+                .model();
+        model.weights()
+                .forEach((name, values) ->
+                        assertArrayEquals(values, start.weights().get(name), name));
     }
 
     private Csv table(String name, String text) throws IOException {

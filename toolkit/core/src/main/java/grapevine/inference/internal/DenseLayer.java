@@ -1,10 +1,14 @@
 package grapevine.inference.internal;
 
+import ai.djl.nn.Parameter;
 import grapevine.inference.internal.safetensors.Tensor;
+import grapevine.tasks.internal.ParameterNames;
+import grapevine.tasks.internal.ParameterRole;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The tensors of a dense layer among the weights of a model.
@@ -47,6 +51,14 @@ record DenseLayer(String name, Tensor weight, Tensor bias) {
 
     int units() {
         return Math.toIntExact(weight.shape().get(0));
+    }
+
+    /** Whether neither of its tensors is frozen in this model. */
+    boolean isTrained(Predictor model) {
+        Map<String, Parameter> parameters = ParameterNames.of(model.block().get());
+        return Stream.of(name, biasName(name))
+                .filter(parameters::containsKey)
+                .allMatch(key -> ParameterRole.of(parameters.get(key)) == ParameterRole.TRAINED);
     }
 
     /** A copy of a model's weights with this layer in its place. */

@@ -93,6 +93,7 @@ final class InputTransfer {
         List<Scaling> before = scalings(saved), after = scalings(wanted);
         if (sameOrder && before.equals(after)) return model.with(description, model.weights());
         Optional<Predictor> rewritten = DenseLayer.first(model.weights(), saved.width())
+                .filter(layer -> layer.isTrained(model))
                 .map(layer -> model.with(
                         description, absorbed(layer, positions, before, after).in(model.weights())))
                 .filter(made ->
@@ -100,7 +101,7 @@ final class InputTransfer {
         if (rewritten.isPresent()) return rewritten.get();
         require(
                 sameOrder,
-                "the data have their columns or words in another order, and the block does not begin with a dense"
+                "the data have their columns or words in another order, and the block does not begin with a trained dense"
                         + " layer that could follow them; give the table the features "
                         + (saved.table() == null
                                 ? ""

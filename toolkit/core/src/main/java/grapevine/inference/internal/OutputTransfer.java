@@ -77,13 +77,14 @@ final class OutputTransfer {
                 got + ", so none of its weights would be used; give them the same names, or leave startFrom out");
         ModelDescription description = Records.with(model.description(), "output", wanted);
         Optional<Predictor> rewritten = DenseLayer.last(model.weights(), before.size())
+                .filter(layer -> layer.isTrained(model))
                 .map(layer -> new DenseLayer(layer.name(), rows(layer.weight(), false), rows(layer.bias(), true)))
                 .map(layer -> model.with(description, layer.in(model.weights())))
                 .filter(made -> description.architecture() != null || predictsAlike(model, made));
         require(
                 rewritten.isPresent() || sameOrder(),
                 got
-                        + ", and the block does not end in a dense layer with an output for each; give the data the same classes");
+                        + ", and the block does not end in a trained dense layer with an output for each; give the data the same classes");
         return rewritten.orElseGet(() -> model.with(description, model.weights()));
     }
 

@@ -42,14 +42,24 @@ public final class WarmStart {
         String name =
                 wanted.architecture() == null && block.get() instanceof NamedBlock own ? own.call() : wanted.name();
         return ModelFile.read("startFrom(weights) needs weights for " + name + " on these data", path, file -> {
-            require(
-                    file.checksum().equals(checksum),
-                    "it has changed since it was chosen; call startFrom(weights) again");
+            requireUnchanged(file, checksum);
             if (file.description() != null) return joined(file, wanted, block, engine);
             if (adapterConfig && wanted.base() != null)
                 ((AdaptedModel) block.get()).checkAdapterConfig(AdapterFolder.config(path));
             return Predictor.checked(wanted, block, file.weights(), engine);
         });
+    }
+
+    /** The weights in a file as they were saved. Frozen ones are never rewritten, since a saved run takes them from there. */
+    public static Map<String, Tensor> asSaved(Path path, String checksum) {
+        return ModelFile.read("startFrom(weights) needs its frozen weights", path, file -> {
+            requireUnchanged(file, checksum);
+            return file.weights();
+        });
+    }
+
+    private static void requireUnchanged(ModelFile file, String checksum) {
+        require(file.checksum().equals(checksum), "it has changed since it was chosen; call startFrom(weights) again");
     }
 
     /** The trained weights of a model as a row of X. */
@@ -67,14 +77,14 @@ public final class WarmStart {
      *
      * @param saved is asked only if there are such parameters
      */
-    public static void setUntrained(Block block, Supplier<Predictor> saved) {
-        if (block instanceof AdaptedModel)
-            ChangedFrozen.giveTo(block, saved.get().weights());
+    public static void setUntrained(Block block, Supplier<Map<String, Tensor>> saved) {
+        if (block instanceof AdaptedModel) ChangedFrozen.giveTo(block, saved.get());
         Map<String, Parameter> untrained = ParameterNames.of(block);
         untrained.values().removeIf(parameter -> ParameterRole.of(parameter) == ParameterRole.TRAINED);
         if (untrained.isEmpty()) return;
-        Map<String, Tensor> weights = saved.get().weights();
+        Map<String, Tensor> weights = saved.get();
         untrained.forEach((name, parameter) -> {
+            require(weights.containsKey(name), "startFrom(weights) needs the frozen weight " + name + ", got none");
             float[] values = weights.get(name).values();
             if (parameter.isInitialized()) parameter.getArray().set(values);
             else parameter.setInitializer((manager, shape, type) -> manager.create(values, shape));

@@ -31,7 +31,6 @@ import grapevine.data.internal.labels.LabelSpace;
 import grapevine.data.internal.sampling.HoldOut;
 import grapevine.data.internal.tables.loading.ReaderRules;
 import grapevine.inference.internal.ModelDescription;
-import grapevine.inference.internal.Predictor;
 import grapevine.inference.internal.WarmStart;
 import grapevine.internal.code.Text;
 import grapevine.internal.report.ChanceLevel;
@@ -198,26 +197,23 @@ public record FromData(
 
     /** The weights of {@code startFrom} as a row of X. */
     float[] initialModel(long seed, String engine) {
-        return WarmStart.row(saved(seed, engine));
-    }
-
-    private Predictor saved(long seed, String engine) {
-        return WarmStart.read(
+        return WarmStart.row(WarmStart.read(
                 startFrom.file(),
                 startFrom.checksum(),
                 startFrom.adapterConfig(),
                 description(seed).get(),
                 this::block,
-                engine);
+                engine));
     }
 
     /** A new block for a run, whose frozen weights are those of {@code startFrom}. */
-    private Block block(long seed, String engine) {
+    private Block blockOfRun() {
         Block block = block();
         if (pyTorchInitialisation && block != null && !PyTorchInitializer.replaceDefaults(block))
             throw new IllegalArgumentException("pyTorchInitialisation() needs dense or convolutional layers without"
                     + " initial weights of their own, got none in " + modelCall() + "; leave it out");
-        if (startFrom != null && block != null) WarmStart.setUntrained(block, () -> saved(seed, engine));
+        if (startFrom != null && block != null)
+            WarmStart.setUntrained(block, () -> WarmStart.asSaved(startFrom.file(), startFrom.checksum()));
         return block;
     }
 
@@ -339,7 +335,7 @@ public record FromData(
         Dataset read = seen(clients, streams);
         List<int[]> shares = shares(clients, pooled, streams);
         long seed = streams.seed();
-        Block network = block(seed, engine);
+        Block network = blockOfRun();
         Dataset seen = withOutputs(read, network);
         if (attackers != null && attackers.underlying() instanceof Poisoning poisoning) {
             int[] theirs = attackers.among(clients, streams).stream()
@@ -354,7 +350,7 @@ public record FromData(
             Dataset poisoned = poisoning.poison(seen, theirs);
             boolean timed = ScheduledAttack.of(attackers.attack()).timed();
             var task = new Classification(timed ? seen : poisoned, shares, network, engine, seed);
-            var goal = new Classification(wanted, shares, block(seed, engine), engine, seed);
+            var goal = new Classification(wanted, shares, blockOfRun(), engine, seed);
             return task.attacked(goal, timed ? poisoned : null);
         }
         if (network instanceof LanguageModel language)
