@@ -153,7 +153,7 @@ public record Features(
                 texts,
                 truncated
                         || rules.lenient()
-                        || cache("the lengths of texts", Inputs.anyLong(texts)).load()[0] == 0);
+                        || cache("the lengths of texts", Inputs.anyLong(texts)).load("lengths")[0] == 0);
     }
 
     /** The source, with image files read at the model's size. */

@@ -146,10 +146,12 @@ class StoredReleaseTest {
                         .predict(new Polyps(4, 1, 16, 0).load().test()));
     }
 
-    /** Computing would add a lock, or a file of another name. */
+    /** Computing would add a lock, or a file of another name. The lengths of texts are no features. */
     private void assertCacheIsThatOf(String release) throws IOException {
         try (Stream<Path> files = Files.walk(caches.features())) {
-            for (Path cached : files.filter(Files::isRegularFile).toList())
+            for (Path cached : files.filter(Files::isRegularFile)
+                    .filter(file -> !file.getParent().endsWith("lengths"))
+                    .toList())
                 assertEquals(
                         -1,
                         Files.mismatch(

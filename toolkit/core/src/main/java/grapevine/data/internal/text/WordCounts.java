@@ -3,7 +3,6 @@ package grapevine.data.internal.text;
 import com.ibm.icu.text.BreakIterator;
 import grapevine.data.internal.io.Reading;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -20,11 +19,11 @@ public final class WordCounts {
             + "|[\\p{L}\\p{M}\\p{N}&&[^\\p{IsHan}\\p{IsHiragana}\\p{IsKatakana}]]+");
 
     /** Thai, Lao, Burmese and Khmer have no spaces either, and ICU finds their words in its dictionaries. */
-    private static final Pattern IN_DICTIONARY = Pattern.compile("[\\u0E00-\\u0EFF\\u1000-\\u109F\\u1780-\\u17FF]");
+    private static final Pattern IN_DICTIONARY = Pattern.compile("[\\u0E00-\\u0EFF\\u1000-\\u109F\\u1780-\\u17FF]+");
 
     /** It has none for the Tai scripts, Balinese, Javanese and Yi, in which each written syllable counts as a word. */
     private static final Pattern SYLLABIC = Pattern.compile(
-            "[\\u1950-\\u19DF\\u1A20-\\u1AAF\\u1B00-\\u1B7F\\uA000-\\uA48F\\uA980-\\uA9DF\\uAA80-\\uAADF]");
+            "[\\u1950-\\u19DF\\u1A20-\\u1AAF\\u1B00-\\u1B7F\\uA000-\\uA48F\\uA980-\\uA9DF\\uAA80-\\uAADF]+");
 
     private static final char FIRST_UNSPACED = 0x0E00;
 
@@ -45,32 +44,33 @@ public final class WordCounts {
                 "counting words", texts.size(), WIDTH, Runtime.getRuntime().maxMemory() / 2);
         float[] counts = new float[texts.size() * WIDTH];
         for (int k = 0; k < texts.size(); k++) {
-            Matcher letters = WORD.matcher(texts.get(k).toLowerCase(Locale.ROOT));
-            while (letters.find())
-                for (String word : lenient ? List.of(letters.group()) : words(letters.group())) {
-                    int hash = MurmurHash3.hash32x86(word.getBytes(StandardCharsets.UTF_8));
-                    counts[k * WIDTH + Math.floorMod(hash, WIDTH)]++;
-                }
+            String text = texts.get(k).toLowerCase(Locale.ROOT);
+            Matcher words = WORD.matcher(lenient ? text : spaced(text));
+            while (words.find()) {
+                int hash = MurmurHash3.hash32x86(words.group().getBytes(StandardCharsets.UTF_8));
+                counts[k * WIDTH + Math.floorMod(hash, WIDTH)]++;
+            }
         }
         return counts;
     }
 
-    /** The words in letters that have no space between them. */
-    private static List<String> words(String letters) {
+    /** A text with spaces between the words of scripts that have none. */
+    private static String spaced(String text) {
         int k = 0;
-        while (k < letters.length() && letters.charAt(k) < FIRST_UNSPACED) k++;
-        if (k == letters.length()) return List.of(letters);
-        if (IN_DICTIONARY.matcher(letters).find()) return split(letters, BreakIterator.getWordInstance(Locale.ROOT));
-        return SYLLABIC.matcher(letters).find()
-                ? split(letters, BreakIterator.getCharacterInstance(Locale.ROOT))
-                : List.of(letters);
+        while (k < text.length() && text.charAt(k) < FIRST_UNSPACED) k++;
+        if (k == text.length()) return text;
+        String words = IN_DICTIONARY
+                .matcher(text)
+                .replaceAll(run -> split(run.group(), BreakIterator.getWordInstance(Locale.ROOT)));
+        return SYLLABIC.matcher(words)
+                .replaceAll(run -> split(run.group(), BreakIterator.getCharacterInstance(Locale.ROOT)));
     }
 
-    private static List<String> split(String letters, BreakIterator breaks) {
-        List<String> words = new ArrayList<>();
+    private static String split(String letters, BreakIterator breaks) {
+        StringBuilder words = new StringBuilder(" ");
         breaks.setText(letters);
         for (int from = 0, to = breaks.next(); to != BreakIterator.DONE; from = to, to = breaks.next())
-            words.add(letters.substring(from, to));
-        return words;
+            words.append(letters, from, to).append(' ');
+        return words.toString();
     }
 }

@@ -71,7 +71,12 @@ public final class FeatureCache {
 
     /** The features of all inputs, one after the other. If the folder cannot be used, they are computed without it. */
     public float[] load() {
-        Path file = folder().resolve(key + ".features");
+        return load("");
+    }
+
+    /** As {@link #load()}, in a subfolder. */
+    public float[] load(String subfolder) {
+        Path file = folder().resolve(subfolder).resolve(key + ".features");
         try {
             chunks = FeatureFile.read(file, inputs.chunks());
             if (!isComplete() && !DataFolder.isReadOnly())

@@ -32,12 +32,18 @@ final class Shards {
             PART_NAME = Pattern.compile("(?i)" + SiteFile.WORDS + "|" + SiteFile.MORE_WORDS);
 
     private final Set<String> paths;
+    private final boolean flags;
 
     /** The values of each key, in lower case. */
     private final Map<String, Set<String>> values = new LinkedHashMap<>();
 
-    /** Looks at all paths below a folder, since the meaning of some names depends on the others. */
-    Shards(List<String> paths) {
+    /**
+     * Looks at all paths below a folder, since the meaning of some names depends on the others.
+     *
+     * @param flags whether folders such as test=true mark test rows, instead of giving a column
+     */
+    Shards(List<String> paths, boolean flags) {
+        this.flags = flags;
         this.paths = Set.copyOf(paths);
         for (String path : paths)
             for (String folder : SiteFile.folders(path.toLowerCase(Locale.ROOT))) {
@@ -54,15 +60,20 @@ final class Shards {
         return number.find() && paths.contains(number.replaceFirst("0000"));
     }
 
-    /** Whether a folder's key is split, or has only values such as train and test. */
-    private boolean isSplit(Matcher column) {
-        String key = column.group("name").toLowerCase(Locale.ROOT);
+    /** The part that a folder such as split=test or test=true marks; empty for any other column. */
+    private String part(Matcher column) {
+        String key = column.group("name").toLowerCase(Locale.ROOT), value = column.group("value");
         Set<String> all = values.get(key);
-        if (key.matches("split|set|subset"))
-            return PART_NAME.matcher(column.group("value")).matches();
-        return all.size() > 1
-                && all.stream().allMatch(PART_NAME.asMatchPredicate())
-                && all.stream().anyMatch(value -> value.startsWith("train"));
+        if (flags
+                && key.matches("test|train(ing)?")
+                && (all.equals(Set.of("true", "false")) || all.equals(Set.of("0", "1"))))
+            return key.equals("test") == value.matches("(?i)true|1") ? "test" : "train";
+        boolean marks = key.matches("split|set|subset")
+                ? PART_NAME.matcher(value).matches()
+                : all.size() > 1
+                        && all.stream().allMatch(PART_NAME.asMatchPredicate())
+                        && all.stream().anyMatch(word -> word.startsWith("train"));
+        return marks ? value : "";
     }
 
     /** Whether a file is named like train-00000-of-00002.parquet or part-00000.csv. */
@@ -85,7 +96,7 @@ final class Shards {
     /** What a folder says about the site and the part: test for split=test, and nothing for any other column. */
     String plain(String folder) {
         Matcher column = COLUMN.matcher(folder);
-        return !column.matches() ? folder : isSplit(column) ? column.group("value") : "";
+        return column.matches() ? part(column) : folder;
     }
 
     /** The columns that these folders give, with their cells. */
@@ -93,7 +104,7 @@ final class Shards {
         Map<String, String> columns = new LinkedHashMap<>();
         for (String folder : folders) {
             Matcher column = COLUMN.matcher(folder);
-            if (!column.matches() || isSplit(column)) continue;
+            if (!column.matches() || !part(column).isEmpty()) continue;
             String value = column.group("value");
             columns.put(
                     decoded(column.group("name")), value.equals("__HIVE_DEFAULT_PARTITION__") ? "" : decoded(value));

@@ -188,7 +188,7 @@ record SiteFile(
                 .normalize()
                 .toString()
                 .replace(file.getFileSystem().getSeparator(), "/");
-        Map<String, String> found = new Shards(List.of(path)).columns(folders(path));
+        Map<String, String> found = new Shards(List.of(path), false).columns(folders(path));
         found.keySet().removeIf(column -> Cells.find(selection.needed(), column) < 0);
         return found;
     }

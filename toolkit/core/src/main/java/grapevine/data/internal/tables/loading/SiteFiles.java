@@ -41,6 +41,9 @@ public final class SiteFiles {
     /** All files that were chosen in the folders, also those for validation that are not used. */
     private final List<SiteFile> chosen = new ArrayList<>();
 
+    /** Null until {@link #requireTables}. */
+    private LeftOutFiles leftOut;
+
     /**
      * Lists the files of a table, and reads none.
      *
@@ -108,7 +111,7 @@ public final class SiteFiles {
     }
 
     private List<SiteFile> named(Path place, List<String> names) {
-        return SiteFile.in(place, names, shards ? new Shards(names) : null, search::stem);
+        return SiteFile.in(place, names, shards ? new Shards(names, !lenient) : null, search::stem);
     }
 
     /** Takes a file for test rows if its name says so, and other files have training rows. */
@@ -212,7 +215,10 @@ public final class SiteFiles {
                 train.stream().map(file -> search.stem(file.name())).distinct().count() == train.size(),
                 name() + " needs one file for each client, got " + names(train)
                         + "; choose the files with files(patterns)");
-        leftOut().note().ifPresent(note -> notes.add(0, note));
+        leftOut = new LeftOutFiles(
+                named().toList(),
+                Stream.concat(chosen.stream(), used()).map(SiteFile::file).toList());
+        leftOut.note().ifPresent(note -> notes.add(0, note));
     }
 
     /** A folder that has only test files, or only validation files, was named to be trained on. */
@@ -260,12 +266,6 @@ public final class SiteFiles {
         return Stream.concat(Stream.of(path), Stream.ofNullable(tests));
     }
 
-    private LeftOutFiles leftOut() {
-        return new LeftOutFiles(
-                named().toList(),
-                Stream.concat(chosen.stream(), used()).map(SiteFile::file).toList());
-    }
-
     /** Refuses a folder of texts that leaves in doubt which of them are meant, and returns the notes on it. */
     public List<String> requireTexts() {
         requireTables();
@@ -291,7 +291,7 @@ public final class SiteFiles {
 
     private void requireNoOthers(String noun, Predicate<SiteFile> isData) {
         if (lenient || !search.patterns().isEmpty() || chosen.isEmpty()) return;
-        Set<Path> rest = leftOut().paths();
+        Set<Path> rest = leftOut.paths();
         List<SiteFile> others = named().filter(Files::isDirectory)
                 .map(FileTree::absolute)
                 .flatMap(place -> rest.stream()
