@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.commons.io.FileUtils;
@@ -345,7 +346,11 @@ class ReproductionTest {
         assertEquals(1, paper.run("figure-4", changed, 4).computed());
         List<String> after = Files.readAllLines(folder.resolve("figure-4.runs.csv"));
         assertEquals(before.size() + 3, after.size());
-        assertTrue(after.containsAll(before));
+        UnaryOperator<String> uncounted = line -> line.substring(0, line.lastIndexOf(','));
+        assertTrue(after.stream()
+                .map(uncounted)
+                .toList()
+                .containsAll(before.stream().map(uncounted).toList()));
         deleteCache();
         Files.delete(table);
         assertEquals(0, paper.run("figure-4", sweep, 4).computed());

@@ -73,6 +73,7 @@ public final class PublishedRuns {
     private final Map<Path, String> checksums = new LinkedHashMap<>();
     private final Map<String, List<Entry>> runs = new LinkedHashMap<>();
     private final OldKeys oldKeys;
+    private boolean uncounted; // whether a file has runs, but no count of its cells
 
     /**
      * One run.
@@ -160,7 +161,7 @@ public final class PublishedRuns {
     private void read(Path file) {
         checksums.put(file, checksum(file));
         try {
-            CellFile opened = new CellFile(file, "runs", LARGEST / 1_000_000 + 1);
+            CellFile opened = new CellFile(file, "to hold runs", LARGEST / 1_000_000 + 1);
             CellTable table = opened.withHeader(COLUMNS.get(0));
             List<String> header = table.filled().isEmpty()
                     ? List.of()
@@ -191,6 +192,7 @@ public final class PublishedRuns {
             }
             if (!run.isEmpty()) throw damaged(run.get(0), "begins a run that has no end");
             if (header.contains(CELLS)) requireCount(lines, header.indexOf(CELLS));
+            else uncounted |= !lines.isEmpty();
         } catch (IOException | IllegalArgumentException | JsonParseException damaged) {
             throw new IllegalArgumentException(
                     call + " needs a file that results.publish(path) wrote, got " + file + ": "
@@ -419,16 +421,21 @@ public final class PublishedRuns {
         }
     }
 
+    /** A file without a count of its cells gets none, so that its lines stay as they are. */
     private static void merge(Path file, List<Entry> entries) {
-        Stream<Entry> earlier = Files.exists(file)
-                ? new PublishedRuns(List.of(file)).runs.values().stream().flatMap(List::stream)
-                : Stream.empty();
-        Stream<Entry> kept = earlier.filter(old -> entries.stream().noneMatch(entry -> entry.replaces(old)));
-        write(Stream.concat(entries.stream(), kept).toList(), file);
+        PublishedRuns earlier = new PublishedRuns(Files.exists(file) ? List.of(file) : List.of());
+        Stream<Entry> kept = earlier.runs.values().stream()
+                .flatMap(List::stream)
+                .filter(old -> entries.stream().noneMatch(entry -> entry.replaces(old)));
+        write(Stream.concat(entries.stream(), kept).toList(), file, !earlier.uncounted);
     }
 
     /** Writes the runs, completely or not at all. */
     public static void write(Collection<Entry> entries, Path file) {
+        write(entries, file, true);
+    }
+
+    private static void write(Collection<Entry> entries, Path file, boolean counted) {
         List<String> metrics = entries.stream()
                 .flatMap(entry -> entry.rows().stream())
                 .flatMap(row -> row.values().keySet().stream())
@@ -445,7 +452,7 @@ public final class PublishedRuns {
             metrics.stream().map(SpreadsheetCsv::escape).forEach(header::add);
             boolean ownCode = entries.stream().anyMatch(entry -> entry.first() != null);
             if (ownCode) header.add(FIRST_ROUNDS);
-            if (!entries.isEmpty()) header.add(CELLS);
+            if (counted && !entries.isEmpty()) header.add(CELLS);
             csv.printRecord(header);
             long cells = 0;
             int written = 0;
@@ -457,7 +464,7 @@ public final class PublishedRuns {
                     if (ownCode)
                         line.add(row < last || entry.first() == null ? "" : SavedRuns.GSON.toJson(entry.first()));
                     cells += filled(line);
-                    line.add(row == last && written == entries.size() ? Long.toString(cells) : "");
+                    if (counted) line.add(row == last && written == entries.size() ? Long.toString(cells) : "");
                     csv.printRecord(line);
                 }
             }

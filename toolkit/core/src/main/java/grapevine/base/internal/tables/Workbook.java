@@ -67,6 +67,12 @@ public final class Workbook {
             }
         } catch (InterruptedIOException | ClosedByInterruptException e) {
             throw e;
+        } catch (OutOfMemoryError e) { // the library sets no limit to a tag, or to the columns of a row
+            throw new IllegalArgumentException(
+                    name + " needs more memory for its cells, got "
+                            + (Runtime.getRuntime().maxMemory() >> 20)
+                            + " MB in all; save the sheet as CSV, or give Java more memory with -Xmx",
+                    e);
         } catch (IOException | ExcelReaderException | NumberFormatException e) {
             Throwable cause = e instanceof IOException || e.getCause() == null ? e : e.getCause();
             String got = cause instanceof XMLStreamException
