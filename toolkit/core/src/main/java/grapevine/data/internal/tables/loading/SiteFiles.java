@@ -204,7 +204,7 @@ public final class SiteFiles {
         requireShards();
         requireNoTestsTrained();
         boolean loneTable = train.stream()
-                .anyMatch(file -> search.texts() && pairs
+                .anyMatch(file -> (search.texts() && pairs)
                         ? file.part() == Part.TRAIN && !sites(train, Part.NONE).isEmpty()
                         : file.site().isEmpty() && (file.shard() || !lenient));
         Records.require(
