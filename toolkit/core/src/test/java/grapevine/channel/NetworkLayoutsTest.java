@@ -252,9 +252,9 @@ class NetworkLayoutsTest {
         has("skipped a footnote in line 3", matrix("[[1], [2]]", "a,1/b,2/```"));
         matrix("[[1], [2]]", "10.1.1.11,1/10.1.11.1,2");
         matrix("[[1], [2]]", "Anna,1/Max,2");
-        matrix("[[0, 1200.5], [2.5, 0]]", "Link;;Value/from;to;rtt/b;a;2,5/a;b;1.200,5");
+        matrix("[[0, 1200.5], [2.5, 0]]", "Link;;Value/from;to;ms/b;a;2,5/a;b;1.200,5");
         for (String title : List.of("", "Pings of May/", "Pings of May;;/", "Exported;2024-05-01//"))
-            for (String units : List.of("", ";;[ms]/", ";;ms/"))
+            for (String units : List.of("", ";;[ms]/", ";;ms/", ";;-/"))
                 for (String end : List.of("", "/Total;;4", "//Source: our own pings", "/from;to;rtt"))
                     matrix("[[0, 1.5], [2.5, 0]]", title + "from;to;rtt/" + units + "a;b;1,5/b;a;2,5" + end);
     }

@@ -121,12 +121,17 @@ round;accuracy;method;day;at;clock;done;id;zip;loss
         assertEquals(2, headless.header(false).table().rowCount());
     }
 
-    @Test void countersThatAddUpAreNoTotalsAndTensorsAreNumbers() throws IOException {
-Table table = csv("round,bytes,loss\n100,12345,tensor(0.75)\n200,24690,tensor(1.)\n300,37035,np.float64(0.5)\n600,74070,0.25\n" + "1,1,1\n".repeat(3)).table();
-assertEquals(List.of(0.75, 1.0, 0.5, 0.25, 1.0, 1.0, 1.0), values(table).get(2));
-}
+    @Test
+    void countersThatAddUpAreNoTotalsAndTensorsAreNumbers() throws IOException {
+        Table table =
+                csv("round,bytes,loss\n100,12345,tensor(0.75)\n200,24690,tensor(1.)\n300,37035,np.float64(0.5)\n600,74070,0.25\n"
+                                + "1,1,1\n".repeat(3))
+                        .table();
+        assertEquals(List.of(0.75, 1.0, 0.5, 0.25, 1.0, 1.0, 1.0), values(table).get(2));
+    }
 
-@Test void aFactorOfNumbersAndWordsStaysText() throws IOException {
+    @Test
+    void aFactorOfNumbersAndWordsStaysText() throws IOException {
         Table table =
                 csv("alpha,0.1,1.0\n" + "0.1,1,2\n0.5,3,4\niid,5,6\n".repeat(2)).table();
         assertEquals(List.of("alpha", "0.1", "1.0"), table.columnNames());

@@ -74,10 +74,8 @@ public final class CellTable {
         if (k + 2 >= rows.size() || rows.get(k).hasNumber() || !rows.get(k + 2).hasNumber()) return false;
         List<String> names = rows.get(k + 1).cells();
         return names.size() > 1
-                && names.stream()
-                        .skip(1)
-                        .allMatch(cell ->
-                                CellText.isWord(cell) && !UNIT.matcher(cell).matches())
+                && names.stream().skip(1).allMatch(CellText::isWord)
+                && !names.stream().skip(1).allMatch(UNIT.asMatchPredicate())
                 && IntStream.range(1, names.size())
                         .anyMatch(c -> rows.get(k).cell(c).isEmpty());
     }
@@ -116,7 +114,9 @@ public final class CellTable {
     private static boolean isUnits(CellRow row, CellRow below) {
         return (row.cell(0).isEmpty() ? !row.hasNumber() : row.cells().stream().allMatch(UNIT.asMatchPredicate()))
                 && IntStream.range(0, row.width())
-                        .anyMatch(c -> CellText.isWord(row.cell(c)) && CellText.isNumber(below.cell(c)));
+                        .anyMatch(c -> (CellText.isWord(row.cell(c))
+                                        || (row.cell(0).isEmpty() && row.cell(c).equals("-")))
+                                && CellText.isNumber(below.cell(c)));
     }
 
     private static boolean isFootnote(CellRow row, boolean apart, CellRow first) {

@@ -63,7 +63,7 @@ public final class RowParser {
     public String[] next() throws IOException {
         if (peek() == null) return null;
         firstLine = lines + 1;
-        String[] cells = pending.split(between, -1);
+        String[] cells = pieces(pending);
         if (quotes && pending.indexOf('"') >= 0 && !unquote(cells)) cells = nextRecord();
         else take();
         for (int c = 0; c < cells.length; c++) cells[c] = CellText.strip(cells[c]);
@@ -81,12 +81,24 @@ public final class RowParser {
         return row;
     }
 
+    /** As {@link String#split}, without its growing list. */
+    private String[] pieces(String line) {
+        if (separator.length() > 1) return line.split(between, -1);
+        char mark = separator.charAt(0);
+        int count = 1;
+        for (int i = 0; i < line.length(); i++) if (line.charAt(i) == mark) count++;
+        String[] pieces = new String[count];
+        for (int c = 0, from = 0; c < count; from += pieces[c++].length() + 1)
+            pieces[c] = line.substring(from, c == count - 1 ? line.length() : line.indexOf(mark, from));
+        return pieces;
+    }
+
     /** Removes the quotes around whole pieces of a line; false if it has others. */
     private boolean unquote(String[] pieces) {
         for (int c = 0; c < pieces.length; c++) {
             int first = pieces[c].indexOf('"'), last = pieces[c].length() - 1;
             if (first < 0) continue;
-            sawQuote |= pieces[c].substring(0, first).isBlank();
+            sawQuote = sawQuote || pieces[c].substring(0, first).isBlank();
             if (first > 0 || pieces[c].indexOf('"', 1) != last) return false;
             pieces[c] = pieces[c].substring(1, last);
         }

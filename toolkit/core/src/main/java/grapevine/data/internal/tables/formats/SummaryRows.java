@@ -191,7 +191,8 @@ final class SummaryRows {
 
     /** Refuses a row, and names it by the first cell that names a summary, or else by its first number. */
     private void doubt(int row) {
-        List<TextColumn> columns = completeColumns(); TextColumn column = columns.stream()
+        List<TextColumn> columns = completeColumns();
+        TextColumn column = columns.stream()
                 .filter(one -> Statistic.named(one.cell(row)) != null)
                 .findFirst()
                 .or(() -> columns.stream()
@@ -411,15 +412,23 @@ final class SummaryRows {
     }
 
     /** Whether a row lacks a cell that the row above it has, or is an example of numbers alone. Counters in results add up too. */
-private boolean lacksName(int row) {
-List<TextColumn> columns = completeColumns();
-return columns.stream().anyMatch(column -> column.cell(row).isEmpty() && !column.cell(row - 1).isEmpty())
- || (input.selection().label() != null && columns.stream().allMatch(column -> NumberParser.isNumber(column.cell(row))));
-}
+    private boolean lacksName(int row) {
+        List<TextColumn> columns = completeColumns();
+        return columns.stream()
+                        .anyMatch(column -> column.cell(row).isEmpty()
+                                && !column.cell(row - 1).isEmpty())
+                || (input.selection().label() != null
+                        && columns.stream().allMatch(column -> NumberParser.isNumber(column.cell(row))));
+    }
 
-private List<TextColumn> completeColumns() { return table.names().stream().map(table::sample).filter(column -> column.size() == table.rows()).toList(); }
+    private List<TextColumn> completeColumns() {
+        return table.names().stream()
+                .map(table::sample)
+                .filter(column -> column.size() == table.rows())
+                .toList();
+    }
 
-/** The rows that hold the sums of the rows since the last summary, in most columns and hardly by chance. */
+    /** The rows that hold the sums of the rows since the last summary, in most columns and hardly by chance. */
     private BitSet sums(int rows) {
         BitSet found = new BitSet();
         double[] sums = new double[numbers.size()], largest = new double[numbers.size()];

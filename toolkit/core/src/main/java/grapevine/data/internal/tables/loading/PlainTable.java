@@ -1,8 +1,7 @@
 package grapevine.data.internal.tables.loading;
 
-import grapevine.data.internal.tables.ColumnEncoding;
-import java.util.regex.Matcher;
 import grapevine.data.internal.tables.Cells;
+import grapevine.data.internal.tables.ColumnEncoding;
 import grapevine.data.internal.tables.DateParser;
 import grapevine.data.internal.tables.Declared;
 import grapevine.data.internal.tables.NumberParser;
@@ -19,6 +18,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tech.tablesaw.api.BooleanColumn;
 import tech.tablesaw.api.DateColumn;
@@ -33,16 +33,17 @@ import tech.tablesaw.columns.Column;
 
 /** Makes a table of tablesaw from the cells of files, with a type for each column. */
 final class PlainTable {
-    private static final int FEW = 12,  SAMPLE = 100;
+    private static final int FEW = 12, SAMPLE = 100;
     private static final long MILLIS_PER_DAY = 86_400_000;
 
     /** Numbers that results may have, although no feature can. */
     private static final Pattern UNBOUNDED = Pattern.compile("(?i)[-+]?(inf|infinity|∞|\\d+([.,]\\d*)?e\\+?\\d{2,3})");
 
     /** As PyTorch and NumPy print a number, such as {@code tensor(0.71)}. */
-private static final Pattern PRINTED = Pattern.compile("(?:tensor|np\\.\\w+)\\((-?\\d+\\.?\\d*(?:e[-+]\\d+)?)(?:, [^\\[]*)?\\)");
+    private static final Pattern PRINTED =
+            Pattern.compile("(?:tensor|np\\.\\w+)\\((-?\\d+\\.?\\d*(?:e[-+]\\d+)?)(?:, [^\\[]*)?\\)");
 
-private final TableOptions options;
+    private final TableOptions options;
     private final Report report;
 
     private PlainTable(TableOptions options, Report report) {
@@ -132,13 +133,15 @@ private final TableOptions options;
     private static boolean isSpoiled(NumericColumn column, int different) {
         int rows = column.valid() + column.invalid();
         if (different <= FEW && 2 * different <= rows && column.invalid() != 1) return false;
-        return column.type() == ColumnEncoding.Type.DATE || (column.invalid() == 0 && 2 * different > rows) || Arrays.stream(column.values()).anyMatch(value -> Math.abs(value % 1) > 0);
+        return column.type() == ColumnEncoding.Type.DATE
+                || (column.invalid() == 0 && 2 * different > rows)
+                || Arrays.stream(column.values()).anyMatch(value -> Math.abs(value % 1) > 0);
     }
 
     /** NaN unless the cell is infinite, beyond the range of a float, or printed by Python. */
-private static double otherNumber(String cell) {
-Matcher printed = PRINTED.matcher(cell);
-if (printed.matches()) return Double.parseDouble(printed.group(1));
+    private static double otherNumber(String cell) {
+        Matcher printed = PRINTED.matcher(cell);
+        if (printed.matches()) return Double.parseDouble(printed.group(1));
         if (!UNBOUNDED.matcher(cell).matches()) return Double.NaN;
         return Double.parseDouble(cell.replace(',', '.').replaceFirst("(?i)inf(inity)?|∞", "Infinity"));
     }
