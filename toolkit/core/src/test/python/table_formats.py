@@ -6,6 +6,7 @@ pip install pandas pyarrow polars openpyxl xlsxwriter liac-arff pyreadstat odfpy
 import datetime as dt
 import decimal
 import sqlite3
+import zipfile
 from pathlib import Path
 
 import arff
@@ -139,6 +140,23 @@ def durations():
         pq.write_table(table, OUT / f"durations/part-0000{k}.parquet")
 
 
+def strict():
+    """The same dates as numbers, as ISO texts, and with the names of Strict Open XML."""
+    for name, iso in [("dates.xlsx", False), ("iso-dates.xlsx", True)]:
+        book = openpyxl.Workbook(iso_dates=iso)
+        book.active.append(["day", "label"])
+        for k in range(10):
+            book.active.append([dt.date(2024, 3, 1 + k * 7 % 10), "ab"[k % 2]])
+        book.create_sheet("About").append(["Made up"])
+        book.save(OUT / name)
+    with zipfile.ZipFile(OUT / "iso-dates.xlsx") as usual, zipfile.ZipFile(OUT / "strict.xlsx", "w") as out:
+        for part in usual.namelist():
+            text = usual.read(part).decode()
+            for kind in ["spreadsheetml", "officeDocument"]:
+                text = text.replace(f"schemas.openxmlformats.org/{kind}/2006", f"purl.oclc.org/ooxml/{kind}")
+            out.writestr(part, text, zipfile.ZIP_DEFLATED)
+
+
 if __name__ == "__main__":
     OUT.mkdir(exist_ok=True)
     same_table()
@@ -146,3 +164,4 @@ if __name__ == "__main__":
     parquet_types()
     refused()
     durations()
+    strict()

@@ -72,12 +72,13 @@ class CardsTest {
     @Test
     void aCardNeverLoadsASource() {
         Counted source = new Counted(new AtomicInteger());
-        assertHas(card(SMALL.with("data", source)).text(), "not in memory");
-        assertEquals(0, source.loads().get());
-        Experiment loaded = SMALL.data(source).shards(2);
+        Experiment unloaded = SMALL.with("data", source),
+                loaded = SMALL.data(source).shards(2);
+        int loads = source.loads().get();
+        assertHas(card(unloaded).text(), "not in memory");
         assertHas(card(loaded).text(), "200 training examples");
         assertHas(card(Sweep.of(loaded)).text(), "mlp(64)");
-        assertEquals(1, source.loads().get());
+        assertEquals(loads, source.loads().get());
     }
 
     @Test

@@ -4,6 +4,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -84,6 +85,7 @@ class HouseTest {
                         "com.fasterxml.jackson.core..",
                         "org.dhatim.fastexcel..",
                         "org.jgrapht.alg.util..",
+                        "com.ibm.icu.text..",
                         "com.google.gson..",
                         "it.unimi.dsi.fastutil..",
                         "tech.tablesaw..",
@@ -95,6 +97,23 @@ class HouseTest {
                         "com.google.gson..",
                         "org.apache.commons.rng..")
                 .check(HOUSE);
+    }
+
+    /** A reader applies what is certain and refuses what is not, so it has no use for a warning. */
+    @Test
+    void noReaderWarns() throws IOException {
+        for (String readers : List.of(
+                "data/internal/tables",
+                "data/internal/formats",
+                "data/internal/labels",
+                "data/internal/sampling",
+                "base/internal/tables",
+                "graph/internal",
+                "channel/internal"))
+            try (Stream<Path> files = Files.walk(Path.of("src/main/java/grapevine", readers))) {
+                for (Path file : files.filter(Files::isRegularFile).toList())
+                    assertFalse(Files.readString(file).matches("(?s).*(\"warning|System\\.err).*"), file.toString());
+            }
     }
 
     /** With no cycles, this leaves one order: loading uses formats, and both use the types of columns. */

@@ -116,11 +116,13 @@ class SiteReadingTest {
                 List.of(),
                 plan.atSite(0, SIZES, latin, null, null, false, ReaderRules.USUAL)
                         .notCovered());
-        assertRefused(
-                "the character encoding",
-                plan,
-                Files.writeString(
-                        write(folder, rows(",", words)), "süd,30,ill\n", ISO_8859_1, StandardOpenOption.APPEND));
+        Path mixed = Files.writeString(
+                write(folder, rows(",", words)), "süd,30,ill\n", ISO_8859_1, StandardOpenOption.APPEND);
+        assertTrue(assertThrows(
+                        IllegalArgumentException.class,
+                        () -> plan.atSite(0, SIZES, mixed, null, null, false, ReaderRules.USUAL))
+                .getMessage()
+                .contains("line 62 needs text in UTF-8"));
         List<String> quoted = rows("\t", k -> '"' + words.apply(k) + '"');
         assertCovered(plan, quoted);
         assertRefused("the meaning of quotes", plan, write(folder, with(quoted, 9, "\"ost\t30\till")));

@@ -49,6 +49,10 @@ class StatedAssumptionsTest {
         }
     }
 
+    private static void assertNoted(int times, String text, List<String> notes) {
+        assertEquals(times, notes.stream().filter(line -> line.contains(text)).count(), notes.toString());
+    }
+
     private static void assertSaid(int times, String text, Runnable action) {
         List<String> lines = StandardError.warningsOf(action);
         assertEquals(times, lines.stream().filter(line -> line.contains(text)).count(), lines.toString());
@@ -72,12 +76,11 @@ class StatedAssumptionsTest {
             source,target / 0,1 / 0,2 / 2,1 / 1,3   | 4 | 4 | 0
             """)
     void theDefaultHeaderOfPandasIsNoLinkOrIsSaidToBeOne(String lines, int clients, int links, int notes) {
-        assertSaid(notes, "pandas", () -> {
-            Topology graph = Topology.read(file(lines));
-            int ends = 0;
-            for (int i = 0; i < graph.clients(); i++) ends += graph.neighbors(i).size();
-            assertEquals(List.of(clients, 2 * links), List.of(graph.clients(), ends));
-        });
+        assertNoted(notes, "pandas", Topology.readNotes(file(lines)));
+        Topology graph = Topology.read(file(lines));
+        int ends = 0;
+        for (int i = 0; i < graph.clients(); i++) ends += graph.neighbors(i).size();
+        assertEquals(List.of(clients, 2 * links), List.of(graph.clients(), ends));
     }
 
     @ParameterizedTest
@@ -94,7 +97,7 @@ class StatedAssumptionsTest {
             ,s,Paris (FR) / s,0,3 / Paris (FR),3,0  | 0
             """)
     void aUnitAboveLinksIsSaidToStay(String lines, int notes) {
-        assertSaid(notes, "scale(factor)", () -> LinkMatrix.read(file(lines)));
+        assertNoted(notes, "scale(factor)", LinkMatrix.readNotes(file(lines), null));
     }
 
     @ParameterizedTest
@@ -109,7 +112,7 @@ class StatedAssumptionsTest {
             round,a,b / 0,1,0 / 1,1,1 / 2,0,1               | 0
             """)
     void aUnitAboveTimesIsSaidToStay(String lines, int notes) {
-        assertSaid(notes, "scale(factor)", () -> AvailabilityTrace.read(file(lines)));
+        assertNoted(notes, "scale(factor)", AvailabilityTrace.readNotes(file(lines)));
     }
 
     @Test

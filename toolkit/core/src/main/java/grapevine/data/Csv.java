@@ -123,7 +123,7 @@ public record Csv(
 
     public Csv {
         rules = ReaderRules.orUsual(rules);
-        TableSources.given("Csv(file)", file);
+        Records.require(file != null, "Csv(file, label) needs a file and the name of a column, got null and " + label);
         words = TableSources.names("words", words);
         leaveOut = TableSources.names("leaveOut", leaveOut);
         keep = TableSources.names("keep", keep);
@@ -555,8 +555,8 @@ public record Csv(
      *   Plot.of(new Csv("results.csv").table(), "round", "accuracy").colour("method")
      * }</pre>
      *
-     * <p>Columns hold whole numbers, numbers, dates, times, truth values or texts, and a cell may be missing. Numbers lose their
-     * units and may be infinite, and times with a zone are converted to UTC. The files of a folder are joined by the names of
+     * <p>Columns hold whole numbers, numbers, dates, times, truth values or texts, and a cell may be missing. Numbers
+     * may be infinite and are printed with their unit, and times with a zone are converted to UTC. The files of a folder are joined by the names of
      * their columns, and a further column {@code file} tells them apart. The options for the format, for columns and for
      * corrections apply.
      *

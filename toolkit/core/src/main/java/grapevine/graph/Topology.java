@@ -349,6 +349,11 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
         return GraphFile.read(file, false, NamedGraph::notes);
     }
 
+    /** As {@link #readNotes(Path)}, by the file's name. */
+    public static List<String> readNotes(String file) {
+        return readNotes(FileNames.path("readNotes(file)", file));
+    }
+
     private static Topology fromFile(String call, Path file, boolean directed) {
         return GraphFile.read(file, directed, graph -> fromFile(call, file, graph));
     }

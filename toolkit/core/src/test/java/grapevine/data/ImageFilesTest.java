@@ -86,7 +86,8 @@ class ImageFilesTest {
         Path file = folder.resolve("mnist/train-images-idx3-ubyte.gz");
         java.nio.file.Files.write(file, Arrays.copyOf(packed, packed.length / 2));
         assertMessage(
-                file + " needs to be a complete .gz file, got a cut or damaged one; delete it and load again",
+                file
+                        + " needs to be a complete .gz file, got a cut or damaged one; copy it again, or delete it if it was downloaded",
                 () -> new Mnist().load());
     }
 

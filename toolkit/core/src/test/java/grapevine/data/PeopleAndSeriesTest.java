@@ -9,12 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import grapevine.Experiment;
 import grapevine.Run;
 import grapevine.internal.code.Text;
+import grapevine.internal.migration.OldReaders;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
@@ -56,9 +58,13 @@ class PeopleAndSeriesTest {
 
     @Test
     void oneOwnersRowsStayOnOneSideUnderAnyUsualNameAndInAnyOrder() throws IOException {
-        for (String name : List.of("patient_id", "Subject", "id", "userName", "MRN", "Patientennummer", "tree_id"))
+        for (String name :
+                List.of("patient_id", "Subject", "id", "userName", "MRN", "patient_nbr", "Patientennummer", "tree_id"))
             for (IntFunction<String> id : List.<IntFunction<String>>of(
-                    k -> "P" + k, k -> "" + (k + 101), k -> Integer.toHexString(k * 0x1234567 + 0xabcdef)))
+                    k -> "P" + k,
+                    k -> "" + (k + 101),
+                    k -> k + ".0",
+                    k -> Integer.toHexString(k * 0x1234567 + 0xabcdef)))
                 for (boolean shuffled : List.of(false, true)) {
                     Dataset data = people(name, id, shuffled).read();
                     assertApart(data);
@@ -132,6 +138,61 @@ class PeopleAndSeriesTest {
                 new Few(table, 100, 0),
                 new FirstExamples(table, 95, 10),
                 new HeldOut(new Few(table, 200, 1), 0.1, 0))) assertApart(new HeldOut(source, 0.25, 0).load());
+    }
+
+    @Test
+    void validationExamplesAreWholePeopleOrTheLatestRowsIfTheTestRowsAreGiven() throws IOException {
+        Csv people = people("patient_id", k -> "" + (k + 101), true),
+                series = series("date", LocalDate.of(2024, 1, 1)::plusDays, i -> Math.sin(i / 9.0));
+        assertApart(new HeldOut(people.test(people.file()), 0.25, 0).load());
+        Dataset latest = new HeldOut(series.test(series.file()), 0.25, 0).load();
+        assertEquals(IntStream.range(150, 200).boxed().toList(), owners(latest, latest.test()));
+        assertEquals(
+                OldReaders.lenient(people.test(people.file())).load().checksum(),
+                people.test(people.file()).load().checksum());
+        assertApart(
+                new HeldOut(people("patient_id,split", k -> k + (k < 24 ? ",train" : ",test"), true), 0.25, 0).load());
+    }
+
+    @Test
+    void theTimesOfLoggersAreFoundInTheirUsualForms() throws IOException {
+        Map<String, IntFunction<Object>> forms = Map.of(
+                "Date,Time",
+                i -> "2024-03-0" + (1 + i / 50) + ",10:" + (10 + i % 50),
+                "Time (s)",
+                i -> i,
+                "timestamp_ms",
+                i -> 5000 + 20 * i,
+                "sold",
+                i -> "202403" + (10 + i / 10) + "T0" + i % 10 + "0000",
+                "at",
+                i -> "Sat Mar 30 0" + i / 50 + ":" + (10 + i % 50) + ":00 2024");
+        for (var form : forms.entrySet()) {
+            Dataset data = series(form.getKey(), form.getValue(), i -> Math.sin(i / 9.0))
+                    .read();
+            assertEquals(IntStream.range(160, 200).boxed().toList(), owners(data, data.test()), form.getKey());
+        }
+    }
+
+    @Test
+    void theUsualMarksOfTestRowsAreFollowedAndUnclearOnesRefused() throws IOException {
+        for (String[] marks : new String[][] {
+            {"Usage", "Training", "PublicTest"},
+            {"split", "train", "test_ood"},
+            {"train", "T", "F"},
+            {"is_training_image", "1", "0"}
+        })
+            assertEquals(
+                    50,
+                    series(marks[0], i -> marks[i % 4 == 0 ? 2 : 1], i -> i % 3)
+                            .read()
+                            .test()
+                            .size(),
+                    marks[0]);
+        Csv valid = series("is_valid", i -> i % 4 == 0, i -> i % 3);
+        assertTrue(refusal(valid).contains("call splitBy(\"is_valid\") if it does, or else keep"));
+        assertEquals(50, valid.splitBy("is_valid").read().test().size());
+        assertEquals(40, series("train", i -> i % 2, i -> i % 3).read().test().size());
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,6 +70,45 @@ class TableSchemaTest {
             assertEquals(
                     List.of("heavy"),
                     model.predict(rows("weight,smoker\n" + same + ",no\n")).labels());
+    }
+
+    @Test
+    void aUnitStaysWithATableInMemory() throws IOException {
+        TrainedModel model = trained(weights("kg.csv", "\n[kg],,", 1));
+        var pounds = rows("weight,smoker\n120.5 lb,no\n130 lb,yes\n").table().first(1);
+        assertTrue(assertThrows(IllegalArgumentException.class, () -> model.predict(pounds))
+                .getMessage()
+                .contains("needs kg like the training rows in weight, got 120.5 lb"));
+        assertEquals(
+                List.of("light"),
+                model.predict(new TableSource(pounds).rescale("weight", 0.4536)).labels());
+    }
+
+    @Test
+    void savedWeightsAreRefusedForOtherWordsOrUnitsUntilTheseAreCorrected() throws IOException {
+        Csv kilograms = weights("kg.csv", "\n[kg],,", 1),
+                grams = weights("g.csv", "", 1000),
+                pounds = weights("lb.csv", "\n[lb],,", 2.2);
+        trained(weights("bare.csv", "", 1));
+        Function<Csv, Double> start = table -> {
+            try (Run run = Experiment.complete(2)
+                    .data(table)
+                    .startFrom(folder.resolve("model.safetensors"))
+                    .run(0)) {
+                return run.value("loss");
+            }
+        };
+        double loss = start.apply(kilograms);
+        assertTrue(assertThrows(IllegalArgumentException.class, () -> start.apply(grams))
+                .getMessage()
+                .contains("call rescale(\"weight\", 0.001) on the table"));
+        assertTrue(
+                assertThrows(IllegalArgumentException.class, () -> start.apply(kilograms.replace("smoker", "yes", "Y")))
+                        .getMessage()
+                        .contains("replace(\"smoker\", \"Y\", \"yes\")"));
+        trained(kilograms);
+        assertThrows(IllegalArgumentException.class, () -> start.apply(pounds));
+        assertEquals(loss, start.apply(pounds.rescale("weight", 1 / 2.2)), 1e-4);
     }
 
     @Test

@@ -183,6 +183,9 @@ class UntidyTablesTest {
             assertTrue(refusal(csv(
                             "x,label\n" + rows(60, i -> i % 7 + "," + (i == 5 ? typo : i % 2 == 0 ? "ripe" : "green"))))
                     .startsWith("t.csv line 7 needs one spelling in label, got " + typo + " beside ripe; "));
+        assertTrue(refusal(csv(
+                        "x,label\n" + rows(60, i -> i % 7 + "," + (i == 59 ? "gr" : i % 2 == 0 ? "ripe" : "green"))))
+                .contains("got gr beside green"));
         for (List<String> rare : List.of(
                 List.of("type a", "type b", "type c"),
                 List.of("class1", "class2", "class3"),
@@ -223,7 +226,9 @@ class UntidyTablesTest {
                         .checksum(),
                 data.checksum());
         Files.writeString(folder.resolve("site3.csv"), "y,label\n1,0\n");
-        assertTrue(refusal(new Csv(folder, "label")).startsWith("site3.csv needs the column x of site2.csv"));
+        assertEquals(
+                "site3.csv needs the column x of site2.csv",
+                refusal(new Csv(folder, "label")).replaceFirst("(?s), got.*", ""));
     }
 
     @Test

@@ -20,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -199,12 +200,23 @@ class WorkbookTest {
         assertTrue(TableWriters.refusal(many, 1).contains("of memory for its texts"));
         Map<String, String> faults = Map.of(
                 "a DOCTYPE", "<!DOCTYPE worksheet [<!ENTITY a 'b'>]>" + sheet(TABLE + row(1, "&a;")),
-                "Strict Open XML", sheet(TABLE + row("<c t='d'><v>2024-01-01</v></c>", "a")),
                 "1048576 rows", sheet(TABLE + "<row r='2000000000'/>"),
                 "16384 columns", sheet(TABLE + row("<c r='ZZZZZZZZZ4'/>")),
                 "invalid XML", sheet(TABLE + "<row>"));
         for (var fault : faults.entrySet())
             assertTrue(refusal(book(Map.of("sheet", fault.getValue()))).contains(fault.getKey() + ";"), fault.getKey());
+    }
+
+    @Test
+    void strictOpenXmlAndItsDatesAreRead() {
+        Csv usual = TableWriters.written("dates.xlsx");
+        for (String name : List.of("iso-dates.xlsx", "strict.xlsx")) {
+            Csv other = TableWriters.written(name);
+            assertEquals(usual.read().checksum(), other.read().checksum(), name);
+            assertEquals(
+                    LocalDate.of(2024, 3, 1),
+                    new Csv(other.file()).table().dateColumn("day").get(0));
+        }
     }
 
     @Test

@@ -73,8 +73,9 @@ final class EdgeListReader {
                 if (recurs || areSeparatePairs(rest)) return rows;
                 throw graph.error(
                         rows.get(0).line(),
-                        "the header source,target in its place or above it, since no other line has its names",
-                        rows.get(0).text());
+                        "a link or the header source,target, since no other line has its names",
+                        rows.get(0).text()
+                                + "; rename its columns if it is a header, or put that header above it if it is a link");
             }
             if (header.size() > 2)
                 throw graph.error(

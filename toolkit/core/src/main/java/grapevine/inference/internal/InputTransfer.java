@@ -41,6 +41,7 @@ final class InputTransfer {
         if (now == null) return;
         requireColumns(before, now, "the data lack ");
         requireColumns(now, before, "the file lacks ");
+        requireSameMeanings(before, now);
         require(
                 (before.bySite() == null) == (now.bySite() == null),
                 "it was trained with another scaling; call scaleBySite(" + (before.bySite() != null)
@@ -51,6 +52,27 @@ final class InputTransfer {
                         + rows(wanted));
     }
 
+    private static boolean isRescaled(TableEncoding table, ColumnEncoding column) {
+        return table.edits() != null
+                && table.edits().rescalings().stream()
+                        .anyMatch(edit -> Cells.nameKey(edit.column()).equals(Cells.nameKey(column.name())));
+    }
+
+    /** Refuses other words for the same categories, and numbers that seem to have another unit. */
+    private static void requireSameMeanings(TableEncoding before, TableEncoding now) {
+        for (ColumnEncoding column : now.columns()) {
+            ColumnEncoding old =
+                    before.columns().get(WarmStart.find(column.name(), now.columnNames(), before.columnNames()));
+            Optional<String> correction =
+                    Cells.find(now.asWritten(), column.name()) < 0 ? column.correction(old) : Optional.empty();
+            require(
+                    correction.isEmpty(),
+                    "it was trained on other values in " + Cells.shown(column.name()) + "; call "
+                            + correction.orElse("") + " on the table if they mean the same, or else "
+                            + Cells.call("asWritten", column.name()));
+        }
+    }
+
     private static int rows(InputEncoding input) {
         return input.width() / input.table().rowWidth();
     }
@@ -59,7 +81,11 @@ final class InputTransfer {
         List<String> absent = all.columns().stream()
                 .filter(column -> {
                     int at = WarmStart.find(column.name(), all.columnNames(), other.columnNames());
-                    return at < 0 || !areAlike(column, other.columns().get(at));
+                    return at < 0
+                            || !areAlike(
+                                    column,
+                                    other.columns().get(at),
+                                    isRescaled(all, column) || isRescaled(other, column));
                 })
                 .map(column -> column.name() + " as " + column.type().name().toLowerCase(Locale.ROOT)
                         + (column.unit().isEmpty() ? "" : " in " + column.unit()))
@@ -67,13 +93,13 @@ final class InputTransfer {
         require(absent.isEmpty(), lack + Quoted.of(String.join(", ", absent)));
     }
 
-    /** Numbers without a unit may be in that of the others, if they are of the same size. */
-    private static boolean areAlike(ColumnEncoding one, ColumnEncoding other) {
+    /** Numbers without a unit, or that were converted, may be in that of the others, if they are of the same size. */
+    private static boolean areAlike(ColumnEncoding one, ColumnEncoding other, boolean rescaled) {
         Scaling a = one.scaling(), b = other.scaling();
         boolean sameSize = Math.abs(a.mean() - b.mean()) <= Math.min(a.deviation(), b.deviation());
         return one.type() == other.type()
-                && (one.unit().equals(other.unit())
-                        || ((one.unit().isEmpty() || other.unit().isEmpty()) && sameSize));
+                && (Cells.key(one.unit()).equals(Cells.key(other.unit()))
+                        || ((rescaled || one.unit().isEmpty() || other.unit().isEmpty()) && sameSize));
     }
 
     /** The inputs for which the saved weights are taken first. Images of another size need no change. */

@@ -92,7 +92,7 @@ public final class Parcel {
         /** Leaves out the names in a graph, and metadata on which no measurement depends. */
         private static Map<String, Object> stored(Record made, BiConsumer<Object, Map<String, Object>> change) {
             Map<String, Object> parts = Records.components(made instanceof Setup setup ? setup.matched() : made);
-            if (made instanceof Metadata) parts.put("notes", List.of());
+
             if (made instanceof Dataset data
                     && data.clients().isEmpty()
                     && data.metadata().cuts().isEmpty()

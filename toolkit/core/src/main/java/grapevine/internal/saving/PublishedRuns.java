@@ -221,7 +221,7 @@ public final class PublishedRuns {
             cells += filled(line.row().cells().subList(0, column));
             String count = line.row().cell(column);
             if (count.isEmpty()) continue;
-            if (!count.equals(Long.toString(cells)))
+            if (CellText.value(count) != cells)
                 throw damaged(
                         line,
                         "counts " + Quoted.of(count) + " values, but " + cells

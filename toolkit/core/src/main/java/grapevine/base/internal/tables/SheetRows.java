@@ -29,6 +29,7 @@ public final class SheetRows implements AutoCloseable {
     private final Stream<org.dhatim.fastexcel.reader.Row> stream;
     private final Iterator<org.dhatim.fastexcel.reader.Row> rows;
     private final Workbook book;
+    private final Sheet sheet;
     private final SheetSurvey survey;
     private final boolean earlier;
     private final Map<Integer, NumberStyle> styles = new HashMap<>();
@@ -73,6 +74,7 @@ public final class SheetRows implements AutoCloseable {
 
     private SheetRows(Workbook book, Sheet sheet, SheetSurvey survey, boolean earlier) throws IOException {
         this.book = book;
+        this.sheet = sheet;
         this.survey = survey;
         this.earlier = earlier;
         stream = sheet.openStream();
@@ -108,6 +110,7 @@ public final class SheetRows implements AutoCloseable {
             }
             return null;
         } catch (IllegalStateException | IndexOutOfBoundsException | NoSuchElementException e) {
+            if (survey == null) new SheetSurvey(book, sheet).rows(); // which names the cause if it knows it
             throw new IOException("a cell of an unknown type, or whose text is missing", e);
         }
     }

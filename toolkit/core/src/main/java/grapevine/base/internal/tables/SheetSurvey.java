@@ -82,7 +82,7 @@ public final class SheetSurvey {
         lacksResults |= awaitsResult;
         awaitsResult = false;
         isText = type.equals("str");
-        if (type.equals("d")) throw new IOException("dates in the form of Strict Open XML");
+        if (type.equals("d")) throw new StrictWorkbook.Found();
         int next = address.isEmpty() ? column + 1 : new CellAddress(address).getColumn();
         if (next >= MAX_COLUMNS || (address.length() > 3 && Character.isLetter(address.charAt(3))))
             throw new IOException("more than " + MAX_COLUMNS + " columns");

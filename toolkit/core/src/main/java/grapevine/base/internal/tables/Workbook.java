@@ -56,6 +56,21 @@ public final class Workbook {
 
     /** Makes something of a workbook, which errors call by this name. */
     public static <T> T read(Path file, String name, IOFunction<Workbook, T> use) throws IOException {
+        try {
+            return readUsual(file, name, use);
+        } catch (IllegalArgumentException refused) {
+            if (!(refused.getCause() instanceof StrictWorkbook.Found)) throw refused;
+            Path copy = Files.createTempFile("workbook", ".xlsx");
+            try {
+                StrictWorkbook.convert(file, copy);
+                return readUsual(copy, name, use);
+            } finally {
+                Files.delete(copy);
+            }
+        }
+    }
+
+    private static <T> T readUsual(Path file, String name, IOFunction<Workbook, T> use) throws IOException {
         try (ZipFile zip = ZipFile.builder().setPath(file).get()) {
             Workbook book = new Workbook(zip);
             book.checkParts(name, Math.min(MOST, Math.max(LEAST, TIMES * Files.size(file))));
@@ -109,7 +124,7 @@ public final class Workbook {
 
     private void note(XMLStreamReader xml) throws IOException {
         if (xml.getLocalName().equals("calcPr")) awaitsCalculation = flag(xml, "fullCalcOnLoad");
-        if (attribute(xml, "conformance").equals("strict")) throw new IOException("Strict Open XML");
+        if (attribute(xml, "Type").startsWith(StrictWorkbook.STRICT)) throw new StrictWorkbook.Found();
         if (attribute(xml, "Type").endsWith("/worksheet"))
             targets.put(attribute(xml, "Id"), fileName(attribute(xml, "Target")));
     }

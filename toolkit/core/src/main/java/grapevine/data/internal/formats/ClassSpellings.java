@@ -2,6 +2,7 @@ package grapevine.data.internal.formats;
 
 import grapevine.core.Quoted;
 import grapevine.data.internal.tables.Cells;
+import grapevine.data.internal.tables.Synonyms;
 import java.text.Normalizer;
 import java.util.Arrays;
 import java.util.Collections;
@@ -17,7 +18,7 @@ import java.util.stream.IntStream;
 final class ClassSpellings {
     private static final List<Set<String>> SYNONYMS = List.of(
             Set.of("yes", "y", "true", "positive", "pos", "1"), Set.of("no", "n", "false", "negative", "neg", "0"));
-    private static final int SHORTEST_TYPO = 5, SHORTEST_REPLACED = 7; // letters; mouse and house are two words
+    private static final int SHORTEST_TYPO = 5; // letters
 
     private ClassSpellings() {}
 
@@ -88,18 +89,7 @@ final class ClassSpellings {
         if (!(one + other).chars().allMatch(Character::isLetter)) return false;
         boolean plural =
                 other.equals(one + "s") || other.equals(one + "es") || other.equals(one.replaceFirst("y$", "ies"));
-        return (plural && one.length() >= 3) || (one.length() >= SHORTEST_TYPO && isTypo(one, other));
-    }
-
-    /** Whether the longer word has one letter more or another one, or two swapped. The first letter may negate it. */
-    private static boolean isTypo(String one, String longer) {
-        int at = Arrays.mismatch(one.toCharArray(), longer.toCharArray());
-        if (at == 0) return false;
-        if (one.length() < longer.length()) return one.substring(at).equals(longer.substring(at + 1));
-        if (one.substring(at + 1).equals(longer.substring(at + 1)))
-            return one.length() >= SHORTEST_REPLACED && at < one.length() - 1; // not stagea and stageb
-        return one.charAt(at) == longer.charAt(at + 1)
-                && one.charAt(at + 1) == longer.charAt(at)
-                && one.substring(at + 2).equals(longer.substring(at + 2));
+        return (plural && one.length() >= 3)
+                || (one.length() >= SHORTEST_TYPO && Synonyms.isTypo(one, other, SHORTEST_TYPO));
     }
 }

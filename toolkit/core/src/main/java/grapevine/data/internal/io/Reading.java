@@ -107,7 +107,8 @@ public final class Reading {
         boolean cut = e instanceof EOFException || e instanceof ZipException;
         return new UncheckedIOException(
                 cut
-                        ? file + " needs to be a complete .gz file, got a cut or damaged one; delete it and load again"
+                        ? file
+                                + " needs to be a complete .gz file, got a cut or damaged one; copy it again, or delete it if it was downloaded"
                         : "a data set needs the readable file " + file + ", got " + reason(e),
                 e);
     }

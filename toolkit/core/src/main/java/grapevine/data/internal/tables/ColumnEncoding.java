@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -171,7 +172,17 @@ public record ColumnEncoding(
                     text.finding(parsed.firstBare, "per cent like the training rows") + " and no number above 1",
                     "rescale(" + Cells.literal(name) + ", 100)",
                     "0.4 means 40%");
-        parsed.report(report, type.needed, bare ? "" : unit, "write it as in the training rows");
+        parsed.report(
+                report,
+                type.needed,
+                bare ? "" : unit,
+                "write it as in the training rows"
+                        + (parsed.unit == null
+                                        || parsed.unit.isEmpty()
+                                        || parsed.unit.equals(unit)
+                                        || text.advice != Advice.NONE
+                                ? ""
+                                : ", or call " + report.call("rescale(" + Cells.literal(name) + ", factor)")));
         return parsed.values;
     }
 
@@ -193,6 +204,23 @@ public record ColumnEncoding(
         return Arrays.stream(cells.values)
                 .map(value -> Double.isNaN(value) ? value : codes[(int) value])
                 .toArray();
+    }
+
+    /** The correction that would make this column one like that of other training rows; empty if it seems to need none. */
+    public Optional<String> correction(ColumnEncoding other) {
+        for (String word : words)
+            for (String known : other.words)
+                if (Cells.find(other.words, word) < 0 && Cells.find(words, known) < 0 && Synonyms.areAlike(word, known))
+                    return Optional.of(Cells.call("replace", name, word, known));
+        double ratio = scaling.deviation() / other.scaling.deviation(),
+                shift = Math.abs(other.scaling.apply(scaling.mean()));
+        if (type != Type.NUMBER || (shift < 3 && Math.abs(Math.log(ratio)) < Math.log(30))) return Optional.empty();
+        return UnitConversion.suiting(name)
+                .flatMap(one -> Stream.of(one, one.inverse()))
+                .filter(one -> Math.abs(other.scaling.apply(one.apply(scaling.mean()))) < 1
+                        && Math.abs(Math.log(ratio * one.factor())) < Math.log(1.5))
+                .findFirst()
+                .map(one -> one.call(name, ""));
     }
 
     /** Such as {@code number (g)} or {@code words: clay, sand}. */

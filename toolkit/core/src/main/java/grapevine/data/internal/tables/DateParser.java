@@ -24,6 +24,9 @@ public final class DateParser {
             "(?<year>[12]\\d{3})(?:[-/M](?<month>\\d\\d?)|[- ]?Q(?<quarter>[1-4]))|(?<name>\\d\\d?(?=/)|[a-z]{3,9})[-/ ](?<last>[12]\\d{3})",
             Pattern.CASE_INSENSITIVE);
 
+    private static final Pattern COMPACT = Pattern.compile("^(\\d{4})(\\d\\d)(\\d\\d)T(\\d\\d)(\\d\\d)(\\d\\d)Z?$"),
+            PRINTED = Pattern.compile("^\\p{Alpha}{3} (\\p{Alpha}{3}) +(\\d\\d?) (\\d\\d:\\d\\d:\\d\\d) (\\d{4})$");
+
     private DateParser() {}
 
     /** NaN unless the text is a date, a time, or both; {@code dayFirst} decides about 01/02/2024. */
@@ -31,7 +34,8 @@ public final class DateParser {
         if (text.length() > MAX_LENGTH || !NumberParser.hasDigit(text)) return Double.NaN;
         Matcher parts = FORM.matcher(text);
         try {
-            if (!parts.matches()) return firstDay(text);
+            if (!parts.matches())
+                return usualForm(text).equals(text) ? firstDay(text) : parse(usualForm(text), dayFirst);
             return (parts.group("a") == null ? 0 : days(parts, dayFirst))
                     + (parts.group("hour") == null ? 0 : seconds(parts) / DAY);
         } catch (DateTimeException | NumberFormatException noDate) {
@@ -44,9 +48,15 @@ public final class DateParser {
         return !Double.isNaN(parse(text, true)) || !Double.isNaN(parse(text, false));
     }
 
-    /** Whether the text names a month or a quarter, such as 2021-01, Jan 2021 or 2021 Q1. */
-    static boolean isMonth(String text) {
-        return MONTH.matcher(text).matches();
+    /** Whether the text names a month or a quarter, such as 2021-01, or has a rare form. A few of these may be categories. */
+    static boolean mayBeCategory(String text) {
+        return MONTH.matcher(text).matches() || !usualForm(text).equals(text);
+    }
+
+    /** Rewrites 20241231T183000, and Tue Dec 31 18:30:00 2024 as C prints it. */
+    private static String usualForm(String text) {
+        return PRINTED.matcher(COMPACT.matcher(text).replaceFirst("$1-$2-$3 $4:$5:$6"))
+                .replaceFirst("$1 $2 $4 $3");
     }
 
     private static double firstDay(String text) {
@@ -61,7 +71,7 @@ public final class DateParser {
     }
 
     /** Whether the text begins like 18:30, and so has no date. */
-    static boolean isTime(String text) {
+    public static boolean isTime(String text) {
         return text.startsWith(":", 1) || text.startsWith(":", 2);
     }
 

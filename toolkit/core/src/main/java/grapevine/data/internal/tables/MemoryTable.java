@@ -2,15 +2,23 @@ package grapevine.data.internal.tables;
 
 import grapevine.base.internal.stored.Persistent;
 import grapevine.core.Quoted;
+import java.text.DecimalFormat;
+import java.text.DecimalFormatSymbols;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import tech.tablesaw.api.NumberColumn;
 import tech.tablesaw.api.Table;
+import tech.tablesaw.columns.Column;
 
 /** A copy of a tablesaw table. It prints as its name, so that no rows reach charts or saved files. */
 @Persistent("saved runs, pictures, sweep keys and job files")
 public final class MemoryTable {
+    private static final String BEFORE_UNIT = " ";
+
     private final Table table;
 
     /** Copies the table, so that later changes do not reach an experiment. */
@@ -23,9 +31,32 @@ public final class MemoryTable {
     }
 
     public static TextTable read(Table table, Selection selection) {
-        return read(name(table), table.columnNames(), table.rowCount(), selection, row -> table.columns().stream()
-                .map(column -> column.isMissing(row) ? null : column.get(row))
-                .toArray());
+        TextTable text =
+                read(name(table), table.columnNames(), table.rowCount(), selection, row -> table.columns().stream()
+                        .map(column -> column.isMissing(row) ? null : column.get(row))
+                        .toArray());
+        text.setUnits(table.columns().stream().map(MemoryTable::unit).toList());
+        return text;
+    }
+
+    /** Lets a column print its numbers with a unit, which may be empty. So the unit stays with the column and its copies. */
+    public static Column<?> inUnit(NumberColumn<?, ?> column, String unit) {
+        if (unit.isEmpty()) return column;
+        DecimalFormat format = new DecimalFormat("0.###############", DecimalFormatSymbols.getInstance(Locale.ROOT));
+        format.setPositiveSuffix(BEFORE_UNIT + unit);
+        format.setNegativeSuffix(BEFORE_UNIT + unit);
+        column.setPrintFormatter(format, "");
+        return column;
+    }
+
+    private static String unit(Column<?> column) {
+        if (!(column instanceof NumberColumn)) return "";
+        String shown = IntStream.range(0, column.size())
+                .filter(row -> !column.isMissing(row))
+                .mapToObj(column::getString)
+                .findFirst()
+                .orElse("");
+        return shown.contains(BEFORE_UNIT) ? shown.substring(shown.indexOf(BEFORE_UNIT) + 1) : "";
     }
 
     public static TextTable read(List<? extends Map<String, ?>> rows, Selection selection) {

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * @param pretrained if a pretrained model computed the features, a checksum of it and its inputs; otherwise null
  * @param cuts if the test rows are the latest or whole groups, the numbers of training examples after which the rest
  *     are such rows too, and last the number of all; otherwise empty
- * @param origins if there are cuts and some training examples were chosen since, the position that each had; otherwise empty
+ * @param origins the position of each training example in the order that the cuts refer to; empty if it is theirs
  * @param labelSpace null unless the targets are several labels per example, or a class per token
  * @param inputs of each source that has split the examples, the innermost first
  */

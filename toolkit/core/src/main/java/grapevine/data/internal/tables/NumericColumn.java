@@ -63,6 +63,11 @@ public record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) 
                 .orElse("");
     }
 
+    /** The unit of its cells, or else the one below the header; empty if it has none. */
+    public String anyUnit() {
+        return unit().isEmpty() && type == ColumnEncoding.Type.NUMBER ? statedUnit() : unit();
+    }
+
     /** The first unit that a file gives the column below its header. */
     private String statedUnit() {
         return parts.stream()
@@ -106,9 +111,10 @@ public record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) 
                         .toArray();
     }
 
-    /** Whether the first date of a file names only a month. */
+    /** Whether the first date of a file names only a month, or has a rare form. */
     boolean hasMonths() {
-        return parts.stream().anyMatch(part -> part.valid > 0 && DateParser.isMonth(part.text.cell(part.firstBare)));
+        return parts.stream()
+                .anyMatch(part -> part.valid > 0 && DateParser.mayBeCategory(part.text.cell(part.firstBare)));
     }
 
     /** The message about the first of the rarer kind, if there are both dates and times without a date. */
@@ -186,7 +192,7 @@ public record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) 
                 type,
                 List.of(),
                 false,
-                unit().isEmpty() && type == ColumnEncoding.Type.NUMBER ? statedUnit() : unit(),
+                anyUnit(),
                 shared(part -> part.decimal),
                 shared(part -> part.dayFirst),
                 single,

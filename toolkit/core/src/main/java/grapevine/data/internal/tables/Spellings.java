@@ -1,10 +1,10 @@
 package grapevine.data.internal.tables;
 
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** Refuses labels and names of clients that are probably one word in two spellings. */
@@ -27,7 +27,8 @@ final class Spellings {
                     other = seen.putIfAbsent(BETWEEN_LETTERS.matcher(key).replaceAll(""), word);
             if (other != null && Cells.key(other).equals(key)) continue; // codes that differ by case
             if (other == null) other = spelledOut(key, column.words());
-            if (other == null && typos && column.count(word) == 1) other = mistyped(key, column);
+            if (other == null && typos && column.count(word) == 1)
+                other = mistyped(key, column, parts.get(parts.size() - 1));
             if (other != null) doubt(parts, word, other, report);
         }
     }
@@ -60,31 +61,16 @@ final class Spellings {
                 : null;
     }
 
-    /** A frequent word that one letter more, less, changed or swapped with its neighbour makes of this one; else null. */
-    private static String mistyped(String key, WordColumn column) {
+    /** A frequent word of which this is a typing error, or the beginning at the end of a file that was cut; else null. */
+    private static String mistyped(String key, WordColumn column, TextColumn last) {
+        Predicate<String> cut = word -> key.matches("\\p{L}+")
+                && word.startsWith(key)
+                && !word.equals(key)
+                && Cells.key(last.cell(last.size() - 1)).equals(key);
         return column.words().stream()
-                .filter(word -> column.count(word) >= RARE && isTypo(key, Cells.key(word)))
+                .filter(word -> column.count(word) >= RARE
+                        && (Synonyms.isTypo(key, Cells.key(word), MIN_LETTERS) || cut.test(Cells.key(word))))
                 .findFirst()
                 .orElse(null);
-    }
-
-    private static boolean isTypo(String typed, String meant) {
-        int same = Arrays.mismatch(typed.toCharArray(), meant.toCharArray());
-        if (same < 0) return false;
-        String start = typed.substring(0, same), a = typed.substring(same), b = meant.substring(same);
-        boolean last =
-                a.length() == 1 && b.length() == 1; // names such as type a and classB count up in their last letter
-        while (!a.isEmpty() && b.endsWith(a.substring(a.length() - 1))) {
-            a = a.substring(0, a.length() - 1);
-            b = b.substring(0, b.length() - 1);
-        }
-
-        return meant.length() >= MIN_LETTERS
-                && !last
-                && !start.matches(".*[ _-][ivx]*")
-                && (a + b).matches("\\p{L}+")
-                && (Math.max(a.length(), b.length()) == 1
-                        || (a.length() == 2
-                                && a.equals(new StringBuilder(b).reverse().toString())));
     }
 }

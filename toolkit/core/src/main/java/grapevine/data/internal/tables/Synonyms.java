@@ -1,12 +1,13 @@
 package grapevine.data.internal.tables;
 
 import java.text.Normalizer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** Tells whether two words are likely to be ways of writing one category. */
-final class Synonyms {
+public final class Synonyms {
 
     private static final int MIN_PREFIX = 3, MIN_RESPELLED = 5;
     private static final List<Set<String>> SETS = List.of(
@@ -45,6 +46,24 @@ final class Synonyms {
         return words.size() == 2
                 && Stream.of("true", "false")
                         .allMatch(answer -> words.stream().anyMatch(word -> areAlike(word, answer)));
+    }
+
+    /** Whether two words of at least so many letters differ by one letter more, another one, or two that are swapped. */
+    public static boolean isTypo(String one, String other, int letters) {
+        int same = Arrays.mismatch(one.toCharArray(), other.toCharArray());
+        // A first letter may negate a word, and names such as stage ii count up at their end.
+        if (same <= 0
+                || Math.max(one.length(), other.length()) < letters
+                || one.substring(0, same).matches(".*[ _-][ivx]*")) return false;
+        String a = one.substring(same), b = other.substring(same);
+        if (a.length() == 1 && b.length() == 1) return false;
+        while (!a.isEmpty() && b.endsWith(a.substring(a.length() - 1))) {
+            a = a.substring(0, a.length() - 1);
+            b = b.substring(0, b.length() - 1);
+        }
+        return (a + b).matches("\\p{L}+")
+                && (Math.max(a.length(), b.length()) == 1
+                        || (a.length() == 2 && b.contentEquals(new StringBuilder(a).reverse())));
     }
 
     private static String letters(String word) {

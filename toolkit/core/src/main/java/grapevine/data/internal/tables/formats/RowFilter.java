@@ -1,10 +1,7 @@
 package grapevine.data.internal.tables.formats;
 
 import grapevine.base.internal.tables.RowParser;
-import grapevine.data.internal.tables.Advice;
 import grapevine.data.internal.tables.Category;
-import grapevine.data.internal.tables.Cells;
-import grapevine.data.internal.tables.DateParser;
 import grapevine.data.internal.tables.NumberParser;
 import grapevine.data.internal.tables.Selection;
 import grapevine.data.internal.tables.TextTable;
@@ -18,7 +15,6 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /**
  * Passes the rows of a file on to its table, except for comments, repeated headers, units, totals and footnotes.
@@ -148,7 +144,7 @@ final class RowFilter {
 
     private boolean mayBeUnits(String[] row) {
         return header != null
-                && (whole ? String.join("", row).matches(".*[\\[(].*") : label >= 0 && label < row.length)
+                && (whole || (label >= 0 && label < row.length))
                 && Arrays.stream(row).noneMatch(NumberParser::isNumber);
     }
 
@@ -201,25 +197,9 @@ final class RowFilter {
             sure.stream().forEach(row -> skip("totals", table.line(row)));
             table.remove(sure);
         }
-        if (whole && header != null && input.dialect().header() == null) doubtHeader();
+
         skipped.forEach((what, lines) ->
                 input.guess("skipped " + what + " in " + table.listed(lines.stream()), "skipLines(lines)"));
-    }
-
-    /** Without a label to look for, only its cells tell a header from a first row. */
-    private void doubtHeader() {
-        boolean data = Arrays.stream(header).anyMatch(NumberParser::isNumber)
-                && IntStream.range(0, Math.min(header.length, width))
-                        .allMatch(c -> NumberParser.isNumber(header[c])
-                                || DateParser.isDate(header[c])
-                                || !table.sample(table.names().get(c))
-                                        .head(TextTable.SAMPLED_ROWS)
-                                        .rowsWith(header[c]::equals)
-                                        .isEmpty());
-        if (data && input.selection().advice() == Advice.ALL)
-            input.doubt(table.name() + " needs names of columns in its first row, got the values ["
-                    + Cells.listed(List.of(header))
-                    + "]; call header(false) if it has no header, or else header(true)");
     }
 
     /** The row from which on summaries may be skipped. */

@@ -26,10 +26,16 @@ final class BlockSplit {
 
     private BlockSplit(double[] place, boolean[] tested) {
         this.place = place;
-        int[] order = IntStream.range(0, place.length).toArray();
-        IntArrays.mergeSort(order, (a, b) -> Double.compare(place[a], place[b]));
-        train = Arrays.stream(order).filter(row -> !tested[row]).toArray();
+        train = inOrder(
+                IntStream.range(0, place.length).filter(row -> !tested[row]).toArray());
         test = IntStream.range(0, place.length).filter(row -> tested[row]).toArray();
+    }
+
+    /** Some rows, with those first whose blocks come first. */
+    int[] inOrder(int[] rows) {
+        int[] order = rows.clone();
+        IntArrays.mergeSort(order, (a, b) -> Double.compare(place[a], place[b]));
+        return order;
     }
 
     /** The latest rows of each client, by their ranks in time. */

@@ -34,8 +34,8 @@ final class ExampleRows {
     /** The rows on which the encoding is fitted. */
     int[] trainingRows;
 
-    /** See {@code Metadata.cuts}. */
-    List<Integer> cuts = List.of();
+    /** See {@code Metadata}. */
+    List<Integer> cuts = List.of(), origins = List.of();
 
     private final String name;
     /** The user's options, with any column of groups or of the split that the table shows. */
@@ -52,7 +52,8 @@ final class ExampleRows {
     private final long[] lines; // see SourceInputs.row
     private int[] heldOutRows;
     private final SplitColumn marked; // null unless a column gives the split
-    private final TimeColumn time; // null unless it may decide the test rows
+    private final TimeColumn time; // null unless it may decide the rows that are held out
+    private final int[] validationGroups; // null unless the test rows are given, and the table shows groups
     private boolean grouped; // whether the table, and not an option, shows the groups
     private Series series;
 
@@ -99,7 +100,11 @@ final class ExampleRows {
                     options.format(),
                     choices.hasWindows() && ids.isEmpty() ? RowKeys.sites(tables, options.clients()) : null,
                     report);
-        time = isOpen(options) && !ordered && options.label() != null
+        boolean named = testsGiven || marked != null,
+                free = !ordered && !options.settled().randomTestRows();
+        String people = named && free ? GroupColumn.find(tables, columns, options, new Report()) : null;
+        validationGroups = people == null ? null : RowKeys.ids(tables, people, new Report());
+        time = free && (named ? people == null : isOpen(options)) && options.label() != null
                 ? TimeColumn.find(tables, columns, options.format()).orElse(null)
                 : null;
     }
@@ -136,7 +141,8 @@ final class ExampleRows {
                         columns.stream()
                                 .filter(column -> Cells.find(given.leaveOut(), column) < 0
                                         && Cells.find(given.keep(), column) < 0)
-                                .toList());
+                                .toList(),
+                        report);
         if (marks != null && isOpen(given)) {
             report.note("tests on the rows that " + Cells.shown(marks) + " marks; " + Cells.call("leaveOut", marks)
                     + " overrules");
@@ -206,8 +212,25 @@ final class ExampleRows {
         heldOutRows = test;
         if (choices.hasWindows()) keepWholeWindows(label, sites);
         if (blocks != null) cuts = blocks.cuts(train);
+        else if (testsGiven || marked != null) orderForValidation(label, sites);
         if ((blocks != null || marked != null) && label.isWords()) noteUntrainedClasses(label);
         report.requireNoProblems();
+    }
+
+    /** Where the test rows are given, validation examples still have to be whole groups or the latest rows. */
+    private void orderForValidation(TypedColumn label, int[] sites) {
+        if (validationGroups == null && (time == null || !time.isSeries(label, sites))) return;
+        BlockSplit blocks = validationGroups == null
+                ? latest(label, sites)
+                : BlockSplit.groups(name, "", validationGroups, sites, options.seed(), LARGEST_GROUP);
+        int[] order = blocks.inOrder(train), position = new int[rows];
+        for (int k = 0; k < order.length; k++) position[order[k]] = k;
+        List<Integer> found = blocks.cuts(order);
+        if (found.size() < 2) return;
+        cuts = found;
+        origins = IntStream.of(train).mapToObj(row -> position[row]).toList();
+        report.note("any validation examples are " + (validationGroups == null ? "the latest rows" : "whole groups")
+                + " of the training rows");
     }
 
     private void takeOver(SourceInputs saved) {

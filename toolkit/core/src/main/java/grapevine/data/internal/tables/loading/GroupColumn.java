@@ -81,7 +81,7 @@ final class GroupColumn {
     }
 
     private static boolean mayHoldIds(List<String> cells) {
-        return cells.stream().noneMatch(cell -> cell.matches("-\\d+|-?\\d*[.,]\\d+.*") || DateParser.isDate(cell));
+        return cells.stream().noneMatch(cell -> cell.matches("-\\d+|-?\\d*[.,]\\d*[1-9].*") || DateParser.isDate(cell));
     }
 
     private boolean hasGroups() {
@@ -96,7 +96,12 @@ final class GroupColumn {
         return KeyColumns.PERSON_ID.test(name)
                 || (KeyColumns.PERSON.test(name)
                         && atSites < rows
-                        && (ids.size() >= MANY_GROUPS || ids.stream().allMatch(id -> id.matches(".*\\d.*"))));
+                        && (ids.size() >= MANY_GROUPS
+                                || 2
+                                                * ids.stream()
+                                                        .filter(id -> id.matches(".*\\d.*"))
+                                                        .count()
+                                        > ids.size()));
     }
 
     /** Few values that are spread over the file, such as those of region_id, are categories. */

@@ -4,6 +4,7 @@ import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.ColumnEncoding;
 import grapevine.data.internal.tables.DateParser;
 import grapevine.data.internal.tables.Declared;
+import grapevine.data.internal.tables.MemoryTable;
 import grapevine.data.internal.tables.NumberParser;
 import grapevine.data.internal.tables.NumericColumn;
 import grapevine.data.internal.tables.Report;
@@ -26,6 +27,7 @@ import tech.tablesaw.api.DateTimeColumn;
 import tech.tablesaw.api.DoubleColumn;
 import tech.tablesaw.api.IntColumn;
 import tech.tablesaw.api.LongColumn;
+import tech.tablesaw.api.NumberColumn;
 import tech.tablesaw.api.StringColumn;
 import tech.tablesaw.api.Table;
 import tech.tablesaw.api.TimeColumn;
@@ -163,6 +165,10 @@ final class PlainTable {
     }
 
     private Column<?> numbers(String name, NumericColumn numbers) {
+        return MemoryTable.inUnit((NumberColumn<?, ?>) bareNumbers(name, numbers), numbers.anyUnit());
+    }
+
+    private Column<?> bareNumbers(String name, NumericColumn numbers) {
         numbers.report(
                 report, "call " + Cells.call("words", name) + " if all are words, or rescale(column, factor, clients)");
         numbers.requireOneUnit(report);

@@ -302,10 +302,14 @@ public final class SiteFiles {
                 .toList();
         if (others.isEmpty()) return;
         Function<Stream<SiteFile>, String> call = files -> filesCall(files.map(file -> FileSearch.glob(file.name())));
-        throw new IllegalArgumentException(
-                name() + " needs its data in one format and at one depth, got further " + noun
-                        + ": " + names(others) + "; call " + call.apply(Stream.concat(chosen.stream(), others.stream()))
-                        + " to read them too, or " + call.apply(chosen.stream()) + " to leave them out");
+        throw new IllegalArgumentException(name() + " needs its data in one format and at one depth, got further "
+                + noun
+                + ": " + names(others) + "; call "
+                + (search.texts()
+                        ? filesCall(Stream.concat(chosen.stream(), others.stream())
+                                .map(file -> FileSearch.glob(file.name()).replaceFirst(".*\\*", "**")))
+                        : call.apply(Stream.concat(chosen.stream(), others.stream())))
+                + " to read them too, or " + call.apply(chosen.stream()) + " to leave them out");
     }
 
     /** Whether a file is another one in a second format, or has its name and its bytes. */

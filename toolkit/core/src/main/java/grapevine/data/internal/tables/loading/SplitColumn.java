@@ -2,6 +2,7 @@ package grapevine.data.internal.tables.loading;
 
 import grapevine.core.Records;
 import grapevine.data.internal.tables.Cells;
+import grapevine.data.internal.tables.Declared;
 import grapevine.data.internal.tables.KeyColumns;
 import grapevine.data.internal.tables.Report;
 import grapevine.data.internal.tables.TextColumn;
@@ -14,6 +15,9 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -21,6 +25,14 @@ import java.util.stream.IntStream;
 final class SplitColumn {
     private static final Pattern WORD = Pattern.compile(SiteFile.WORDS + "|" + SiteFile.MORE_WORDS);
 
+    /** Such as PublicTest, test_ood and testB. */
+    private static final Pattern WITHIN = Pattern.compile(
+            "(?:(?i:public|private|final|internal|external|id|ood)[ _-]?)?((?i:train|test|val|valid|dev))(?:[_-]\\w{1,8}|\\d+|[A-Z])?");
+
+    private static final Predicate<String>
+            TRUTH = Pattern.compile("true|yes|t|y|1|false|no|f|n|0").asMatchPredicate(),
+            FLAG_WORD =
+                    Pattern.compile("(?i)train|test|is[ _.-]?val(id(ation)?)?").asMatchPredicate();
     private static final int MOST_WORDS = 20;
 
     final int[] train, test;
@@ -38,7 +50,7 @@ final class SplitColumn {
                     throw new IllegalArgumentException(text.problem(
                             row,
                             "train, validation or test",
-                            "say which it is, as in " + Cells.call("replace", column, cell.text(), "train")));
+                            "say which it is, as in " + Cells.call("replace", column, cell.text(), "test")));
                 if (part == Part.VALIDATION) validation = cell.text();
                 parts.add(part);
             }
@@ -61,8 +73,13 @@ final class SplitColumn {
     private static Part part(String column, String cell) {
         String word = WordColumn.key(cell);
         if (WORD.matcher(word).matches()) return SiteFile.part(word);
-        if (!word.matches("true|yes|t|y|1|false|no|f|n|0") || !KeyColumns.SPLIT_FLAG.test(column)) return null;
-        return word.matches("true|yes|t|y|1") == Cells.key(column).contains("train") ? Part.TRAIN : Part.TEST;
+        if (TRUTH.test(word)
+                && (KeyColumns.SPLIT_FLAG.test(column)
+                        || (FLAG_WORD.test(column)
+                                && (word.matches("t(rue)?|f(alse)?") || KeyColumns.POSSIBLE_FLAG.test(column)))))
+            return word.matches("true|yes|t|y|1") == Cells.key(column).contains("train") ? Part.TRAIN : Part.TEST;
+        Matcher within = WITHIN.matcher(cell);
+        return within.matches() ? SiteFile.part(Cells.key(within.group(1))) : null;
     }
 
     private static int[] rows(List<Part> parts, Part wanted) {
@@ -92,11 +109,27 @@ final class SplitColumn {
     }
 
     /** The first of these columns in which most cells name a part, training and another among them; null if there is none. */
-    static String find(List<TextTable> tables, List<String> columns) {
+    static String find(List<TextTable> tables, List<String> columns, Report report) {
         return columns.stream()
-                .filter(column -> TextTable.haveAllCells(tables, column) && marksParts(tables, column))
+                .filter(column -> TextTable.haveAllCells(tables, column)
+                        && !isDoubtful(tables, column, report)
+                        && marksParts(tables, column))
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** Refuses a column such as is_valid, or split with the values 0 and 1. */
+    private static boolean isDoubtful(List<TextTable> tables, String column, Report report) {
+        Set<String> cells =
+                KeyColumns.POSSIBLE_FLAG.test(column) ? Declared.words(TextTable.samples(tables, column)) : Set.of();
+        if (cells.size() != 2 || !cells.stream().map(WordColumn::key).allMatch(TRUTH)) return false;
+        report.doubt(tables.get(0).name() + " needs to say whether " + Cells.shown(column)
+                + " marks the test rows; call " + Cells.call("splitBy", column)
+                + (FLAG_WORD.test(column)
+                        ? ""
+                        : " with replace(column, cell, \"train\") and replace(column, cell, \"test\")")
+                + " if it does, or else " + Cells.call("keep", column) + " or " + Cells.call("leaveOut", column));
+        return true;
     }
 
     /** A few stray cells do not hide the column. */

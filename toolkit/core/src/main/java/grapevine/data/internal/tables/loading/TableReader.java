@@ -236,6 +236,7 @@ public final class TableReader {
                 .with("columns", schema.summary)
                 .with("notes", report.notes())
                 .with("cuts", examples.cuts)
+                .with("origins", examples.origins)
                 .with("clients", clients == null ? List.of() : clients.encoding.words());
         ColumnEncoding label = schema.label.isWords() || saved.isPresent()
                 ? tests.withTestClasses(schema.label.encoding)

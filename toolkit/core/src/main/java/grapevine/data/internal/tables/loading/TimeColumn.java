@@ -26,7 +26,7 @@ import org.apache.commons.math3.stat.StatUtils;
  * The columns that say when the rows of a table were taken. If neighbours in time have similar labels, random test rows
  * would flatter a model, which could learn them from their neighbours.
  *
- * @param names one column, or year, month and day
+ * @param names one column, a date and a time, or year, month and day
  * @param ranks of each row in time
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -57,7 +57,9 @@ record TimeColumn(List<String> names, int[] ranks) {
                 .toList();
         return columns.stream()
                 .filter(name -> KeyColumns.TIME.test(name) || hasDates(tables, name))
-                .map(name -> calendar.contains(name) && !hasDates(tables, name) ? calendar : List.of(name))
+                .map(name -> hasDates(tables, name)
+                        ? withClock(tables, columns, name)
+                        : calendar.contains(name) ? calendar : List.of(name))
                 .distinct()
                 .filter(names -> names.stream().allMatch(name -> TextTable.haveAllCells(tables, name)))
                 .flatMap(names -> {
@@ -75,6 +77,22 @@ record TimeColumn(List<String> names, int[] ranks) {
                 .filter(time -> IntStream.of(time.ranks).anyMatch(rank -> rank >= MIN_STEPS));
     }
 
+    /** A column of dates with that of the time of day, if there is one. */
+    private static List<String> withClock(List<TextTable> tables, List<String> columns, String dates) {
+        return Stream.concat(
+                        Stream.of(dates),
+                        columns.stream()
+                                .filter(name -> !tables.get(0)
+                                                .sample(name)
+                                                .head(1)
+                                                .rowsWith(DateParser::isTime)
+                                                .isEmpty()
+                                        && hasDates(tables, name))
+                                .limit(1))
+                .distinct()
+                .toList();
+    }
+
     /** Small numbers without a regular step, such as times of survival, are measurements. */
     private static boolean isDuration(String name, double[] times) {
         double[] sorted = Arrays.stream(times).sorted().toArray();
@@ -83,7 +101,8 @@ record TimeColumn(List<String> names, int[] ranks) {
                 .filter(step -> step > 0)
                 .sorted()
                 .toArray();
-        if (steps.length == 0 || sorted[0] > EPOCH_SECONDS || name.matches("(?i).*(date|stamp|year)")) return false;
+        if (steps.length == 0 || sorted[0] > EPOCH_SECONDS || name.matches("(?i).*(date|stamp|year|elapsed|millis).*"))
+            return false;
         return Arrays.stream(steps)
                         .filter(step -> Math.abs(step / steps[steps.length / 2] - 1) <= 0.5)
                         .count()
