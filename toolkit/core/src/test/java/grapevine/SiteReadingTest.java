@@ -126,10 +126,16 @@ class SiteReadingTest {
         List<String> quoted = rows("\t", k -> '"' + words.apply(k) + '"');
         assertCovered(plan, quoted);
         assertRefused("the meaning of quotes", plan, write(folder, with(quoted, 9, "\"ost\t30\till")));
-        assertRefused(
-                "the meaning of quotes",
-                plan,
-                write(folder, with(with(rows(",", words), 20, "ost\",30,ill"), 9, "\"ost,30,ill")));
+        Path joined = write(folder, with(with(rows(",", words), 20, "ost\",30,ill"), 9, "\"ost,30,ill"));
+        assertTrue(assertThrows(
+                        IllegalArgumentException.class,
+                        () -> plan.atSite(0, SIZES, joined, null, null, false, ReaderRules.USUAL))
+                .getMessage()
+                .contains("quotes that join lines 10 to 22"));
+        assertTrue(plan.atSite(0, SIZES, joined, null, null, true, OldReaders.OF_FIRST_SITES)
+                .notCovered()
+                .get(0)
+                .contains("the meaning of quotes"));
     }
 
     private int examples(Csv sample, List<String> rows) {

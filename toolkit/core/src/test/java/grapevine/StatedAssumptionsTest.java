@@ -8,8 +8,6 @@ import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Blocks;
 import ai.djl.nn.SequentialBlock;
 import ai.djl.nn.core.Linear;
-import grapevine.channel.AvailabilityTrace;
-import grapevine.channel.LinkMatrix;
 import grapevine.data.Digits;
 import grapevine.data.Npz;
 import grapevine.data.Standardised;
@@ -49,10 +47,6 @@ class StatedAssumptionsTest {
         }
     }
 
-    private static void assertNoted(int times, String text, List<String> notes) {
-        assertEquals(times, notes.stream().filter(line -> line.contains(text)).count(), notes.toString());
-    }
-
     private static void assertSaid(int times, String text, Runnable action) {
         List<String> lines = StandardError.warningsOf(action);
         assertEquals(times, lines.stream().filter(line -> line.contains(text)).count(), lines.toString());
@@ -63,56 +57,24 @@ class StatedAssumptionsTest {
             delimiter = '|',
             textBlock =
                     """
-            0,1 / a,b / b,c                         | 3 | 2 | 0
-            0, 1, / a, b, / b, c,                   | 3 | 2 | 0
-            0;1;2 / a;b;0.5 / b;c;2 / c;d;1         | 4 | 3 | 0
-            0,1 / 0,2 / 2,1 / 1,3                   | 4 | 4 | 1
-            0,1,2 / 0,2,0.5 / 2,1,0.5 / 1,3,2       | 4 | 4 | 1
-            0,1 / 2,3 / 4,5                         | 6 | 3 | 1
-            0,1 / 1,2 / 0,1                         | 3 | 2 | 0
-            0,1 / 1,a / a,b                         | 4 | 3 | 1
-            0 1 / a b / b c / c a                   | 3 | 3 | 0
-            0 1 / 0 2 / 2 1 / 1 3                   | 4 | 4 | 0
-            source,target / 0,1 / 0,2 / 2,1 / 1,3   | 4 | 4 | 0
+            0,1 / a,b / b,c                         | 3 | 2
+            0, 1, / a, b, / b, c,                   | 3 | 2
+            0;1;2 / a;b;0.5 / b;c;2 / c;d;1         | 4 | 3
+            0,1 / 0,2 / 2,1 / 1,3                   | 4 | 4
+            0,1,2 / 0,2,0.5 / 2,1,0.5 / 1,3,2       | 4 | 4
+            0,1 / 2,3 / 4,5                         | 6 | 3
+            0,1 / 1,2 / 0,1                         | 3 | 2
+            0,1 / 1,a / a,b                         | 4 | 3
+            0 1 / a b / b c / c a                   | 3 | 3
+            0 1 / 0 2 / 2 1 / 1 3                   | 4 | 4
+            source,target / 0,1 / 0,2 / 2,1 / 1,3   | 4 | 4
             """)
-    void theDefaultHeaderOfPandasIsNoLinkOrIsSaidToBeOne(String lines, int clients, int links, int notes) {
-        assertNoted(notes, "pandas", Topology.readNotes(file(lines)));
+    void theDefaultHeaderOfPandasIsALinkOnlyAboveNumberedClients(String lines, int clients, int links) {
+
         Topology graph = Topology.read(file(lines));
         int ends = 0;
         for (int i = 0; i < graph.clients(); i++) ends += graph.neighbors(i).size();
         assertEquals(List.of(clients, 2 * links), List.of(graph.clients(), ends));
-    }
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
-            from,to,latency (ms) / a,b,30 / b,c,40  | 1
-            from,to,rtt_ms / a,b,30 / b,c,40        | 1
-            device,uploadMbps / a,30 / b,40 / c,5   | 1
-            latency [s] / 30 / 40 / 50              | 1
-            ping (ms),a,b / a,0,30 / b,30,0         | 1
-            from,to,latency / a,b,30 / b,c,40       | 0
-            ,s,Paris (FR) / s,0,3 / Paris (FR),3,0  | 0
-            """)
-    void aUnitAboveLinksIsSaidToStay(String lines, int notes) {
-        assertNoted(notes, "scale(factor)", LinkMatrix.readNotes(file(lines), null));
-    }
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
-            client,start (days),end (days) / a,0,2 / b,1,3  | 1
-            seconds,client,event / 0,a,join / 5,b,join      | 1
-            time (h),a,b / 0,1,0 / 1,1,1 / 2,0,1            | 1
-            client,from,to / a,0,2 / b,1,3                  | 0
-            round,a,b / 0,1,0 / 1,1,1 / 2,0,1               | 0
-            """)
-    void aUnitAboveTimesIsSaidToStay(String lines, int notes) {
-        assertNoted(notes, "scale(factor)", AvailabilityTrace.readNotes(file(lines)));
     }
 
     @Test

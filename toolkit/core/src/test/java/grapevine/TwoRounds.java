@@ -17,6 +17,7 @@ import grapevine.core.Schedule;
 import grapevine.core.Task;
 import grapevine.core.Thinning;
 import grapevine.data.Corruption;
+import grapevine.data.Csv;
 import grapevine.data.Dataset;
 import grapevine.data.Digits;
 import grapevine.data.Imbalance;
@@ -111,6 +112,7 @@ final class TwoRounds {
                 || made instanceof MHealthMeans
                 || made instanceof KvasirSeg
                 || made instanceof TinyImageNet) made.toString();
+        else if (made instanceof Csv unlabelled && unlabelled.label() == null) unlabelled.table();
         else if (made instanceof Source s)
             run(Experiment.ring(3).batch(2).evaluateEvery(1).data(s));
         else if (made instanceof Partition p) run(ring.partition(p));

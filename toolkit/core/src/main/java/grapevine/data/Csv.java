@@ -139,7 +139,7 @@ public record Csv(
         RowChoices rows = TableSources.rows(holdOutLatest, holdOutLastRows, holdOutGroups, window, splitBy);
         rows.check(label, test != null, holdOutRandom);
         asWritten = TableSources.names("asWritten", asWritten);
-        dropRows = List.copyOf(dropRows);
+        dropRows = TableSources.rowMatches(dropRows);
         files = SiteFiles.checked(files);
         Dialect dialect = new Dialect(separator, charset, header, skipLines, columns, false, quotes, sheet);
         columns = dialect.columns();

@@ -109,7 +109,7 @@ public record TableSource(
         RowChoices rows = TableSources.rows(holdOutLatest, holdOutLastRows, holdOutGroups, window, splitBy);
         rows.check(label, test != null, holdOutRandom);
         asWritten = TableSources.names("asWritten", asWritten);
-        dropRows = List.copyOf(dropRows);
+        dropRows = TableSources.rowMatches(dropRows);
     }
 
     /** Split with a seed. */

@@ -29,6 +29,13 @@ final class TableSources {
         return columns.stream().distinct().toList();
     }
 
+    static <T> List<T> rowMatches(List<T> rows) {
+        Records.require(
+                rows != null && rows.stream().allMatch(Objects::nonNull),
+                "dropRows(column, cell) needs texts, got null");
+        return List.copyOf(rows);
+    }
+
     static List<String> and(List<String> before, String... more) {
         return more == null
                 ? null

@@ -233,7 +233,7 @@ class SavedFileTest {
         String objects = "{'descr': '|O', 'fortran_order': False, 'shape': (2, 3), }";
         refused(start + " with the header " + objects, objects, pickle);
         String texts = huge.replace("<f8", "<q9").replace("2000000, 500000", "2, 3");
-        refused(start + " of type <q9", texts, six);
+        refused(start + " with the header " + texts, texts, six);
         String plain = huge.replace("2000000, 500000", "2, 3");
         refused(start + " of shape (2, 3)" + other, plain, new byte[47]);
         refused(start + " of shape (2, 3)" + other, plain, new byte[49]);

@@ -242,7 +242,7 @@ class DeclaredTypesTest {
         double[] seconds = {1, 90, 3600, 7};
         assertArrayEquals(
                 IntStream.range(0, 16).mapToDouble(i -> seconds[i % 4]).toArray(), values(shards, "stay"));
-        Csv nanos = written("durations/part-00003.parquet");
+        Csv nanos = written("durations/part-00003.parquet").pairs(false);
         Path millis = shards.file().resolve("part-00001.parquet");
         for (Csv csv : List.of(nanos, nanos.rescale("stay", 0.5))) {
             Dataset data = csv.test(millis).read();

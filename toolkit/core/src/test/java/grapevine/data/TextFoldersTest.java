@@ -118,13 +118,11 @@ class TextFoldersTest {
     @Test
     void textsAtTwoDepthsAreRefusedWithBothCalls() throws IOException {
         TextFiles source = files("east.txt", "west.txt", "north/1.txt");
-        assertTrue(
-                refusal(source::texts)
-                        .endsWith(
-                                "north/1.txt; call files(\"*.txt\", \"*/*.txt\") to read them too, or files(\"*.txt\") to leave them out"));
+        assertTrue(refusal(source::texts)
+                .endsWith(
+                        "north/1.txt; call files(\"**.txt\") to read them too, or files(\"*.txt\") to leave them out"));
         assertEquals(
-                List.of("east", "north", "west"),
-                source.files("*.txt", "*/*.txt").texts().clients());
+                List.of("east", "north", "west"), source.files("**.txt").texts().clients());
         assertEquals(List.of("left out north/"), source.files("*.txt").texts().notes());
     }
 

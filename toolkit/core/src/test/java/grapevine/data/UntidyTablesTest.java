@@ -228,7 +228,7 @@ class UntidyTablesTest {
         Files.writeString(folder.resolve("site3.csv"), "y,label\n1,0\n");
         assertEquals(
                 "site3.csv needs the column x of site2.csv",
-                refusal(new Csv(folder, "label")).replaceFirst("(?s), got.*", ""));
+                refusal(new Csv(folder, "label").files("*.csv")).replaceFirst("(?s), got.*", ""));
     }
 
     @Test

@@ -214,7 +214,7 @@ class GraphFileTest {
         Path unclear = file("site_a,site_b\n" + links);
         String message = assertThrows(IllegalArgumentException.class, () -> Topology.read(unclear))
                 .getMessage();
-        assertTrue(message.contains("line 1 needs the header source,target"), message);
+        assertTrue(message.contains("line 1 needs a link or the header source,target"), message);
         assertEquals(
                 5,
                 Topology.readNames(file("source,target\nsite_a,site_b\n" + links))

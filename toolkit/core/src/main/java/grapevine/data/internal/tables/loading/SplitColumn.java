@@ -50,7 +50,12 @@ final class SplitColumn {
                     throw new IllegalArgumentException(text.problem(
                             row,
                             "train, validation or test",
-                            "say which it is, as in " + Cells.call("replace", column, cell.text(), "test")));
+                            "say which it is, as in "
+                                    + Cells.call(
+                                            "replace",
+                                            column,
+                                            cell.text(),
+                                            Cells.key(cell.text()).matches(".*(test|val|hold).*") ? "test" : "train")));
                 if (part == Part.VALIDATION) validation = cell.text();
                 parts.add(part);
             }
