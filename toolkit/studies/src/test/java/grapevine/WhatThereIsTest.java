@@ -167,7 +167,7 @@ class WhatThereIsTest {
         throw new AssertionError(type.getName() + " needs Javadoc");
     }
 
-    /** What one types: {@code of(...)} where there is one, else the shortest constructor that takes anything. */
+    /** What one types: {@code of(...)} where there is one, else the shortest constructor that takes anything, and any label. */
     private static String call(Class<?> type) {
         Stream<Executable> factories = Arrays.stream(type.getMethods())
                 .filter(method -> method.getName().equals("of") && method.getReturnType() == type)
@@ -177,6 +177,8 @@ class WhatThereIsTest {
         return Stream.concat(factories, constructors)
                 .filter(call -> call.getParameterCount() > 0)
                 .min(Comparator.<Executable, Boolean>comparing(call -> call instanceof Constructor<?>)
+                        .thenComparing(call -> Arrays.stream(call.getParameters())
+                                .noneMatch(part -> part.getName().equals("label")))
                         .thenComparing(Executable::getParameterCount)
                         .thenComparing(Executable::toString))
                 .map(call -> Arrays.stream(call.getParameters())

@@ -40,7 +40,8 @@ public record CsvTexts(Csv table, String column) implements TextSource {
                         && !column.equals(table.clients())
                         && !table.leaveOut().contains(column),
                 "texts(column) needs another column than the label, the clients and those left out, got "
-                        + Quoted.of(column));
+                        + Quoted.of(column)
+                        + (column.equals(table.label()) ? "; use new Csv(file) if there is no label" : ""));
         require(table.target() != Target.NUMBER, "texts(column) needs labels that are classes, got Target.NUMBER");
         require(
                 table.label() != null || !table.dropUnlabelled(),

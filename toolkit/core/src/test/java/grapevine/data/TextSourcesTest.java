@@ -159,7 +159,7 @@ class TextSourcesTest {
                 table.texts("text")::texts);
         refused("texts(column) needs another column than the label, got Liked", table.texts("Liked")::texts);
         refused(
-                "texts(column) needs another column than the label, the clients and those left out, got liked",
+                "texts(column) needs another column than the label, the clients and those left out, got liked; use new Csv(file) if there is no label",
                 () -> table.texts("liked"));
         refused("texts(column) needs labels that are classes, got Target.NUMBER", () -> table.target(Target.NUMBER)
                 .texts("review"));

@@ -6,6 +6,7 @@ import java.time.LocalTime;
 import java.time.Month;
 import java.time.ZoneOffset;
 import java.util.Locale;
+import java.util.function.IntUnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -13,6 +14,7 @@ import java.util.regex.Pattern;
 public final class DateParser {
     private static final int MAX_LENGTH = 60, PIVOT = 69; // years 69 to 99 are in the 20th century, as in POSIX
     private static final double DAY = 86_400;
+    private static final String ISO = "0000-00-00 00:00:00";
     private static final Pattern FORM = Pattern.compile(
             "(?:(?:(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*,? )?(?<a>\\d{1,4}|[a-z]{3,9})(?:st|nd|rd|th)?[-/. ] ?"
                     + "(?<b>\\d{1,2}|[a-z]{3,9})(?:st|nd|rd|th)?[-/., ] ?(?<c>\\d{1,4})(?:$|T|,? +))?"
@@ -32,8 +34,9 @@ public final class DateParser {
     /** NaN unless the text is a date, a time, or both; {@code dayFirst} decides about 01/02/2024. */
     public static double parse(String text, boolean dayFirst) {
         if (text.length() > MAX_LENGTH || !NumberParser.hasDigit(text)) return Double.NaN;
-        Matcher parts = FORM.matcher(text);
         try {
+            if (isIso(text)) return iso(text);
+            Matcher parts = FORM.matcher(text);
             if (!parts.matches())
                 return usualForm(text).equals(text) ? firstDay(text) : parse(usualForm(text), dayFirst);
             return (parts.group("a") == null ? 0 : days(parts, dayFirst))
@@ -41,6 +44,28 @@ public final class DateParser {
         } catch (DateTimeException | NumberFormatException noDate) {
             return Double.NaN;
         }
+    }
+
+    /** Whether the text is exactly like 2024-12-31 or 2024-12-31 18:30:00, as in most large tables. */
+    static boolean isIso(String text) {
+        if (text.length() != 10 && text.length() != ISO.length()) return false;
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i), wanted = ISO.charAt(i);
+            if (wanted == '0' ? c < '0' || c > '9' : c != wanted && !(wanted == ' ' && c == 'T')) return false;
+        }
+        return true;
+    }
+
+    private static double iso(String text) {
+        IntUnaryOperator pair = at -> Integer.parseInt(text, at, at + 2, 10);
+        double days = (double) LocalDate.of(Integer.parseInt(text, 0, 4, 10), pair.applyAsInt(5), pair.applyAsInt(8))
+                .toEpochDay();
+        return text.length() == 10
+                ? days
+                : days
+                        + LocalTime.of(pair.applyAsInt(11), pair.applyAsInt(14), pair.applyAsInt(17))
+                                        .toSecondOfDay()
+                                / DAY;
     }
 
     /** Whether the text is a date or a time, in either order of day and month. */

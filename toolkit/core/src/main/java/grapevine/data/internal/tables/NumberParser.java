@@ -93,7 +93,7 @@ public final class NumberParser {
     }
 
     private double decorated(String text) {
-        if (text.length() > MAX_LENGTH) return Double.NaN;
+        if (text.length() > MAX_LENGTH || DateParser.isIso(text)) return Double.NaN;
         if (accounting.reset(text).matches())
             return decorated(accounting.replaceFirst(accounting.group(2) == null ? "$1 0" : "-$1$2"));
         if (!hasDigit(text)) return Double.NaN;

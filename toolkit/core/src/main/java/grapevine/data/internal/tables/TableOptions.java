@@ -62,7 +62,8 @@ public record TableOptions(
                 "leaveOut(columns) needs other columns than the label, got " + Quoted.of(label));
         Records.require(
                 label == null || !label.equals(clients),
-                "clients(column) needs another column than the label, got " + Quoted.of(label));
+                "clients(column) needs another column than the label, got " + Quoted.of(label)
+                        + "; use new Csv(file) if there is none");
         for (String name : select)
             Records.require(
                     !leaveOut.contains(name),

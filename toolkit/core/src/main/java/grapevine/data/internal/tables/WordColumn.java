@@ -64,6 +64,8 @@ public final class WordColumn {
 
     /** What the spellings of a category share; 1 and 1.0 are one. */
     public static String key(String word) {
+        if (word.length() < 30 && !word.startsWith("0") && word.chars().allMatch(c -> c >= '0' && c <= '9'))
+            return word; // most ids
         String key = Cells.key(word);
         return NUMBER.matcher(key).matches()
                 ? new BigDecimal(key.replace(',', '.')).stripTrailingZeros().toPlainString()

@@ -151,7 +151,7 @@ final class SummaryRows {
             if (input.selection().labels() == null) // a text may well read "Total"
             rows.stream()
                         .filter(row -> isCategory(rows)
-                                ? row == rows.get(0) && exceedRowsAbove(rows)
+                                ? row.equals(rows.get(0)) && exceedRowsAbove(rows)
                                 : statistic(suspects.get(row)) != Statistic.TOTAL || mayBeTotal(row))
                         .forEach(doubtful::set);
         doubtful.andNot(skipped);

@@ -1,5 +1,6 @@
 package grapevine.data.internal.tables.loading;
 
+import grapevine.base.internal.tables.CellText;
 import grapevine.data.internal.sampling.RandomSplit;
 import grapevine.data.internal.tables.CellFormat;
 import grapevine.data.internal.tables.Cells;
@@ -23,7 +24,7 @@ import org.jgrapht.alg.util.UnionFind;
 
 /** Finds the column that says whose a row is, such as a patient's id, so that one person's rows stay on one side of the split. */
 final class GroupColumn {
-    private static final int FEW_GROUPS = 3, MANY_GROUPS = 10, ROWS_PER_GROUP = 3;
+    private static final int FEW_GROUPS = 3, MANY_GROUPS = 10, ROWS_PER_GROUP = 3, HEAD = 50;
     private static final double REPEATS = 1.25;
 
     private final List<TextTable> tables;
@@ -72,12 +73,23 @@ final class GroupColumn {
         if (named.isPresent()) return named.get().name;
         for (String name : columns) {
             if (KeyColumns.TIME.test(name)
-                    || !mayHoldIds(tables.get(0).sample(name).head(MANY_GROUPS).cells())) continue;
+                    || !mayShowGroups(tables.get(0).sample(name).head(HEAD).cells())) continue;
             if (new GroupColumn(
                             tables.subList(0, Math.min(tables.size(), MANY_GROUPS)), name, null, TextTable.SAMPLED_ROWS)
                     .showsGroups(tables, options, report)) return name;
         }
         return null;
+    }
+
+    /** By the first cells of a column without a telling name. Numbers have to come in runs. */
+    private static boolean mayShowGroups(List<String> cells) {
+        long runs = IntStream.range(0, cells.size())
+                .filter(k -> k == 0 || !cells.get(k).equals(cells.get(k - 1)))
+                .count();
+        boolean scattered = runs == cells.size() || runs > Set.copyOf(cells).size();
+        return !cells.isEmpty()
+                && !(scattered && cells.stream().allMatch(CellText::isNumber))
+                && mayHoldIds(cells.stream().limit(MANY_GROUPS).toList());
     }
 
     private static boolean mayHoldIds(List<String> cells) {
