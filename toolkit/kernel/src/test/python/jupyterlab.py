@@ -321,15 +321,14 @@ class JupyterLab(ControlTests, OtherFrontEndTests, unittest.TestCase):
         self.until(f"before => JSON.stringify({layout}) == before", arg=before)
 
     def test_errors_notes_and_charts_are_readable_in_both_themes(self):
-        (self.folder / "noted.csv").write_text("x;label\n" + "".join(f"{i * i % 7};{'ab'[i % 2]}\n" for i in range(20)))
         self.addCleanup(self.page.set_viewport_size, self.page.viewport_size)
         self.page.set_viewport_size({"width": 1300, "height": 1700})
         self.open_cells(
-            'new Csv(Path.of("noted.csv"), "label").load(); Experiment.ring(8).dirichlet(-1)',
+            'grapevine.base.internal.UserNotes.print("a note"); Experiment.ring(8).dirichlet(-1)',
             'Experiment.ring(8).consensusOnly().run(5).trajectories("value")',
             f"{DAWDLING} Experiment.ring(8).algorithm(new Dawdling()).run(1_000_000);")
         self.run_cells(1)
-        self.assertIn('split at ";"', "".join(self.page.locator("[data-mime-type$=stdout]").all_inner_texts()))
+        self.assertIn("a note", "".join(self.page.locator("[data-mime-type$=stdout]").all_inner_texts()))
         for _ in range(2):
             self.page.keyboard.press("Shift+Enter")
         self.assert_live(1)

@@ -109,7 +109,7 @@ public final class DecentralizedRag {
     }
 
     /**
-     * Reads a folder with a subfolder for each source. The documents are its .txt and .md files in UTF-8, at any depth.
+     * Reads a folder with a subfolder for each source. The documents are its .txt and .md files, at any depth.
      *
      * @throws IllegalArgumentException if a source has no text, or a file another encoding
      */

@@ -279,8 +279,15 @@ class ReliableRagTest {
         assertEquals(
                 List.of(new Passage("town", "2024/hours.txt", "The café closes at noon. Dogs are welcome.")),
                 service.ask("The café closes at what time?").sources());
-        Files.writeString(folder.resolve("blog/old.txt"), "café", StandardCharsets.ISO_8859_1);
-        refused("blog/old.txt needs text in UTF-8", () -> DecentralizedRag.of(folder));
+        Files.writeString(
+                folder.resolve("town/2024/hours.txt"), hours.formatted("9:30", "noon"), StandardCharsets.ISO_8859_1);
+        RagService western = DecentralizedRag.of(folder).read(1).start(0);
+        for (int k = 0; k < 3; k++) western.learn("The museum opens at what time?", "9:30");
+        assertEquals(
+                service.ask("The café closes at what time?").sources(),
+                western.ask("The café closes at what time?").sources());
+        Files.write(folder.resolve("blog/old.txt"), new byte[] {'a', (byte) 0x81});
+        refused("blog/old.txt line 1 needs text in UTF-8", () -> DecentralizedRag.of(folder));
         refused("needs a subfolder for each source", () -> DecentralizedRag.of(folder.resolve("forum")));
         Files.createDirectories(folder.resolve("archive"));
         refused("the source archive needs a .txt or .md file", () -> DecentralizedRag.of(folder));

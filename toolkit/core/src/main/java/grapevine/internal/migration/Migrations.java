@@ -6,6 +6,7 @@ import com.google.gson.JsonParseException;
 import grapevine.algorithms.FederatedActiveLearning;
 import grapevine.checkpoint.Checkpoint;
 import grapevine.core.Records;
+import grapevine.data.internal.tables.Metadata;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.stored.Corrections;
 import java.io.IOException;
@@ -59,6 +60,7 @@ public final class Migrations {
      */
     public static Optional<Object> upgrade(Class<?> type, Map<String, Object> components) {
         if (type == FederatedActiveLearning.State.class) components.remove("previous");
+        if (type == Metadata.class) components.remove("findings"); // jobs never held any
         return OldSwitches.remove(type, components);
     }
 

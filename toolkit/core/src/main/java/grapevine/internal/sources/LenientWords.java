@@ -1,5 +1,6 @@
 package grapevine.internal.sources;
 
+import grapevine.base.internal.stored.Persistent;
 import grapevine.data.Dataset;
 import grapevine.data.Source;
 import grapevine.data.TextSource;
@@ -11,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** A user's own texts with the word counts of a stored run. Their record has no place for the rules of such a run. */
+@Persistent("saved runs and job files")
 public record LenientWords(TextSource own) implements TextSource {
 
     /** Wraps each source within this one that leaves it to {@link TextSource} to count its words. */
