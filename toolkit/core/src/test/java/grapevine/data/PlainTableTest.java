@@ -131,6 +131,13 @@ round;accuracy;method;day;at;clock;done;id;zip;loss
     }
 
     @Test
+    void anAccentIsOneCharacterHoweverItWasSaved() throws IOException {
+        assertEquals(
+                List.of("é", "é"),
+                values(csv("name,y\né,1\ne\u0301,2\n").table()).get(0));
+    }
+
+    @Test
     void aFactorOfNumbersAndWordsStaysText() throws IOException {
         Table table =
                 csv("alpha,0.1,1.0\n" + "0.1,1,2\n0.5,3,4\niid,5,6\n".repeat(2)).table();

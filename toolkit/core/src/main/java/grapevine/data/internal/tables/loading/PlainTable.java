@@ -151,7 +151,7 @@ final class PlainTable {
     private Column<?> texts(String name, List<TextColumn> parts, boolean literal) {
         List<String> cells = parts.stream()
                 .flatMap(part -> part.cells().stream())
-                .map(cell -> options.format().isMissingWord(cell, literal) ? "" : cell)
+                .map(cell -> options.format().isMissingWord(cell, literal) ? "" : Cells.composed(cell))
                 .toList();
         if (literal
                 || cells.stream().allMatch(String::isEmpty)
