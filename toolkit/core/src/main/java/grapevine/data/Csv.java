@@ -124,6 +124,8 @@ public record Csv(
     public Csv {
         rules = ReaderRules.orUsual(rules);
         Records.require(file != null, "Csv(file, label) needs a file and the name of a column, got null and " + label);
+        Records.require(
+                !file.toString().isEmpty(), "Csv(file, label) needs the name of a file or folder, got an empty one");
         words = TableSources.names("words", words);
         leaveOut = TableSources.names("leaveOut", leaveOut);
         keep = TableSources.names("keep", keep);

@@ -280,7 +280,9 @@ class ReliableRagTest {
                 List.of(new Passage("town", "2024/hours.txt", "The café closes at noon. Dogs are welcome.")),
                 service.ask("The café closes at what time?").sources());
         Files.writeString(
-                folder.resolve("town/2024/hours.txt"), hours.formatted("9:30", "noon"), StandardCharsets.ISO_8859_1);
+                folder.resolve("town/2024/hours.txt"),
+                hours.formatted("9:30", "noon").substring(1),
+                StandardCharsets.ISO_8859_1);
         RagService western = DecentralizedRag.of(folder).read(1).start(0);
         for (int k = 0; k < 3; k++) western.learn("The museum opens at what time?", "9:30");
         assertEquals(
