@@ -186,6 +186,7 @@
             <environmentVariables>
               <no_proxy>localhost,127.0.0.1,::1</no_proxy> <!-- the tests' own servers -->
               <XDG_CACHE_HOME>${test.cache}</XDG_CACHE_HOME>
+              <GRAPEVINE_NOISE_SECRET>${test.cache}/noise-secret</GRAPEVINE_NOISE_SECRET>
             </environmentVariables>
           </configuration>
         </plugin>
