@@ -406,6 +406,14 @@ public final class Experiment {
     }
 
     /**
+     * Declares that the weights of {@link #startFrom(Path)} reveal nothing about the clients' data, since they were trained
+     * on other data or on public ones. Without this, a private run that starts from them has an infinite epsilon.
+     */
+    public Experiment publicStart() {
+        return with("publicStart", true);
+    }
+
+    /**
      * A task without a data set, such as a {@link grapevine.tasks.Quadratic}. Choosing data, a partition or a model
      * later replaces it, with a warning. The run does not close it.
      */

@@ -17,6 +17,8 @@ import grapevine.data.Iid;
 import grapevine.data.Poisoning;
 import grapevine.data.Source;
 import grapevine.data.TableSource;
+import grapevine.data.internal.privacy.Exposure;
+import grapevine.data.internal.privacy.Protection;
 import grapevine.data.internal.tables.SiteScaling;
 import grapevine.data.internal.tables.TableEncoding;
 import grapevine.data.internal.tables.loading.ReaderRules;
@@ -41,9 +43,9 @@ import grapevine.internal.saving.SettingsJson;
 import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Given;
 import grapevine.internal.settings.OwnShare;
+import grapevine.internal.settings.RowReach;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.sources.NestedSources;
-import grapevine.internal.warnings.PrivacyWarning;
 import grapevine.simulation.Plan;
 import grapevine.tasks.internal.ModelTask;
 import grapevine.tasks.internal.transformer.TransformerSizes;
@@ -77,6 +79,15 @@ public final class PeerSetups {
                 !(setup.learning() instanceof FromData from) || from.shift() == null,
                 "real peers need data that stay as they are, got shift(shift); leave it out");
         return new Prepared(setup, setup.initialModel(), null);
+    }
+
+    /** The settings of an experiment whose data are only a plan's sample, which is public. */
+    public static PeerSetup ofSample(Experiment experiment) {
+        Setup setup = experiment.setup();
+        return of(
+                setup.learning() instanceof FromData from
+                        ? Experiment.of(setup.with("learning", from.withPrivacy(Protection.NONE)))
+                        : experiment);
     }
 
     /** What {@link PeerSetup#packFor} made. It runs the code in it. */
@@ -268,7 +279,11 @@ public final class PeerSetups {
                     || setup.attack() != null
                     || from.encoder().isPresent()) return Parcel.packFor(PEERS, unmeasured, start);
             int n = setup.topology().clients();
-            Dataset all = from.seen(n, setup.streams());
+            Dataset seen = from.seen(n, setup.streams());
+            Dataset all = Records.with(
+                    seen,
+                    "metadata",
+                    seen.metadata().with("exposure", RowReach.of(setup).orElse(null)));
             List<int[]> shares = from.shares(n, false, setup.streams());
             Dataset own = OwnShare.data(
                     all, all.train(), shares.get(client), all.train().at(shares.get(client)[0]));
@@ -295,6 +310,7 @@ public final class PeerSetups {
                             from.pyTorchInitialisation(),
                             from.shift(),
                             0,
+                            false,
                             null));
         }
 
@@ -337,6 +353,7 @@ public final class PeerSetups {
                                 from.pyTorchInitialisation(),
                                 from.shift(),
                                 0,
+                                false,
                                 null);
                 sent = sent.with("learning", learning);
             }
@@ -366,7 +383,7 @@ public final class PeerSetups {
 
         @Override
         public List<String> privacyWarnings() {
-            return PrivacyWarning.of(setup);
+            return RowReach.of(setup).flatMap(Exposure::why).stream().toList();
         }
 
         @Override

@@ -38,7 +38,6 @@ import grapevine.data.TextFiles;
 import grapevine.data.Window;
 import grapevine.data.WrongLabels;
 import grapevine.data.internal.formats.NpzWriter;
-import grapevine.internal.warnings.PrivacyWarning;
 import grapevine.privacy.DpFedAvg;
 import grapevine.privacy.DpSgd;
 import grapevine.training.ClassWeights;

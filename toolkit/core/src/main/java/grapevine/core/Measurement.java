@@ -49,9 +49,15 @@ public record Measurement(
 
     /**
      * The numbers behind a metric's mean, minimum and maximum: its values without those of crashed clients, and without the
-     * own scores of clients that have no test rows.
+     * own scores of clients that have no test rows. For {@code epsilon}, it is only the largest, since that is the guarantee.
      */
     public double[] counted(String metric) {
+        if ("epsilon".equals(metric) && values.containsKey("maxEpsilon")) return ofClients("maxEpsilon");
+        return ofClients(metric);
+    }
+
+    /** The values of a metric without those that are not {@linkplain #counted counted}, also those of each client's epsilon. */
+    public double[] ofClients(String metric) {
         double[] all = values.getOrDefault(metric, new double[0]);
         BitSet leftOut = SiteTests.untested(values, metric);
         if (crashed != null) leftOut.or(crashed.leftOut(metric));

@@ -55,7 +55,8 @@ public final class Records {
         return values;
     }
 
-    private static Map<String, Object> withTransients(Record made) {
+    /** The components of a record by name, also those that are no settings. */
+    public static Map<String, Object> withTransients(Record made) {
         Form form = FORMS.get(made.getClass());
         Map<String, Object> values = new LinkedHashMap<>();
         try {

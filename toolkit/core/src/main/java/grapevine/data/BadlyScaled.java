@@ -1,7 +1,7 @@
 package grapevine.data;
 
 import grapevine.core.Records;
-import grapevine.data.internal.coupling.RowWise;
+import grapevine.data.internal.privacy.RowWise;
 import grapevine.data.internal.tables.Scaling;
 import java.util.SplittableRandom;
 

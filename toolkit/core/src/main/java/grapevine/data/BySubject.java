@@ -1,6 +1,7 @@
 package grapevine.data;
 
 import grapevine.core.Records;
+import grapevine.data.internal.privacy.RowWise;
 import grapevine.data.internal.sampling.Pools;
 import java.util.Arrays;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.stream.IntStream;
  * used, so the people determine the client sizes, and {@link Imbalance} is rejected. Needs data that name the person of
  * each example, such as {@link MHealth}, {@link Activities}, or your own with {@link Samples#of}.
  */
-public record BySubject() implements Partition {
+public record BySubject() implements Partition, RowWise {
 
     /** The people, numbered from 0. */
     @Override

@@ -4,10 +4,9 @@ import grapevine.base.internal.files.FileNames;
 import grapevine.base.internal.stored.Added;
 import grapevine.base.internal.stored.Transient;
 import grapevine.core.Records;
-import grapevine.data.internal.coupling.Coupling;
-import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.io.Reading;
+import grapevine.data.internal.privacy.RowWise;
 import grapevine.data.internal.tables.CellEdits;
 import grapevine.data.internal.tables.CellEdits.GapMark;
 import grapevine.data.internal.tables.CellEdits.Replacement;
@@ -119,7 +118,7 @@ public record Csv(
         @Added("[]") List<RowMatch> dropRows,
         @Added("false") boolean holdOutRandom,
         @Transient ReaderRules rules)
-        implements Source {
+        implements Source, RowWise {
 
     public Csv {
         rules = ReaderRules.orUsual(rules);
@@ -639,18 +638,5 @@ public record Csv(
         } catch (IOException e) {
             throw Reading.unreadable(file, e);
         }
-    }
-
-    static {
-        DeclaredCouplings.declare(Csv.class, Csv::couplings);
-    }
-
-    List<Coupling> couplings() {
-        return TableSources.couplings(testSplit(), window);
-    }
-
-    /** Empty if files or a column give the test rows. */
-    List<Coupling> testSplit() {
-        return splitBy != null || siteFiles().hasTests() ? List.of() : List.of(Coupling.testSplit("call test(file)"));
     }
 }

@@ -3,9 +3,9 @@ package grapevine.data;
 import static grapevine.core.Records.require;
 
 import grapevine.core.Quoted;
-import grapevine.data.internal.coupling.Coupling;
-import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.data.internal.io.Memory;
+import grapevine.data.internal.privacy.Exposure;
+import grapevine.data.internal.privacy.RowWise;
 import grapevine.data.internal.tables.SourceInputs;
 import grapevine.data.internal.tables.loading.TextRows;
 import java.util.List;
@@ -25,7 +25,7 @@ import java.util.List;
  * @param table the file with its label, clients, test file and format
  * @param column the name of the column of texts
  */
-public record CsvTexts(Csv table, String column) implements TextSource {
+public record CsvTexts(Csv table, String column) implements TextSource, RowWise {
 
     /**
      * Checks the values, and reads no file.
@@ -71,7 +71,12 @@ public record CsvTexts(Csv table, String column) implements TextSource {
         return contents().inputs();
     }
 
-    private record Contents(Texts texts, SourceInputs inputs) {}
+    /** For the toolkit's own use: how far a row reaches. */
+    public Exposure exposure() {
+        return contents().exposure();
+    }
+
+    private record Contents(Texts texts, SourceInputs inputs, Exposure exposure) {}
 
     private Contents contents() {
         return Memory.recall(List.of(this, table.states()), this::read);
@@ -84,7 +89,7 @@ public record CsvTexts(Csv table, String column) implements TextSource {
         Texts texts = table.label() == null
                 ? Texts.unlabelled(rows.name(), rows.clients(), train, test)
                 : new Texts(rows.name(), rows.classes(), rows.clients(), train, test);
-        return new Contents(texts.noted(rows.notes()), table.named(rows.inputs()));
+        return new Contents(texts.noted(rows.notes()), table.named(rows.inputs()), rows.exposure());
     }
 
     private static List<Texts.Example> examples(List<TextRows.Row> rows) {
@@ -96,13 +101,5 @@ public record CsvTexts(Csv table, String column) implements TextSource {
     @Override
     public Partition partition() {
         return table.partition();
-    }
-
-    static {
-        DeclaredCouplings.declare(CsvTexts.class, CsvTexts::couplings);
-    }
-
-    List<Coupling> couplings() {
-        return table.testSplit();
     }
 }

@@ -129,6 +129,11 @@ public record Dataset(
         return new Dataset(name, shape, classes, train, test, metadata.splitBy(source));
     }
 
+    /** The same data set with another component of its metadata. */
+    Dataset knowing(String component, Object value) {
+        return new Dataset(name, shape, classes, train, test, metadata.with(component, value));
+    }
+
     /** The names of the clients that the data come from, such as hospitals; empty if unknown. */
     public List<String> clients() {
         return metadata.clients();
@@ -170,7 +175,10 @@ public record Dataset(
                 train.targetWidth() == 1,
                 "standardisedTargets() needs one target per example, got " + train.targetWidth());
         if (!metadata.targetScale().equals(Scaling.NONE)) return this;
-        Scaling scale = Scaling.fit(train.firstTargets());
+        return scaledTargets(Scaling.fit(train.firstTargets()));
+    }
+
+    Dataset scaledTargets(Scaling scale) {
         return new Dataset(
                 name, shape, classes, scaled(train, scale), scaled(test, scale), metadata.with("targetScale", scale));
     }

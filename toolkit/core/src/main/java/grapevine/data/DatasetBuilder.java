@@ -3,19 +3,22 @@ package grapevine.data;
 import static grapevine.core.Records.require;
 
 import grapevine.core.Quoted;
-import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.formats.FileTree;
 import grapevine.data.internal.formats.RawExamples;
 import grapevine.data.internal.labels.LabelRows;
 import grapevine.data.internal.labels.LabelSpace;
 import grapevine.data.internal.labels.LabelSpace.Kind;
+import grapevine.data.internal.privacy.Exposure;
+import grapevine.data.internal.privacy.NoisyStatistics;
+import grapevine.data.internal.privacy.RowHashes;
+import grapevine.data.internal.sampling.HashedExamples;
 import grapevine.data.internal.tables.ColumnEncoding;
 import grapevine.data.internal.tables.Labels;
+import grapevine.data.internal.tables.Scaling;
 import grapevine.data.internal.tables.SourceInputs;
 import grapevine.data.internal.tables.loading.ReaderRules;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -88,6 +91,7 @@ final class DatasetBuilder {
         ColumnEncoding label = data.numeric()
                 ? ColumnEncoding.ofFloats("label")
                 : ColumnEncoding.ofWords("label", data.classes(), true);
+        if (rules.privacy() != null) data = data.knowing("hashes", HashedExamples.hashes(data));
         return data.splitBy(SourceInputs.byPosition(source, train.size(), seed, drawn, label));
     }
 
@@ -172,7 +176,12 @@ final class DatasetBuilder {
             return Samples.numeric(part.features(), targets, part.size());
         });
         Dataset data = Dataset.numeric(name, parts.get(0).shape(), both.get(0), both.get(1));
-        return data.train().targetWidth() == 1 ? data.standardisedTargets() : data;
+        Samples train = data.train();
+        if (train.targetWidth() != 1) return data;
+        if (rules.privacy() == null) return data.standardisedTargets();
+        var statistics = new NoisyStatistics(rules.privacy(), train.size(), train.subjects(), 1, 0);
+        return data.scaledTargets(Scaling.fit(train.firstTargets(), statistics))
+                .knowing("exposure", statistics.paidBy(Exposure.ONE_EXAMPLE));
     }
 
     private Dataset classification(List<RawExamples> parts) {
@@ -258,22 +267,15 @@ final class DatasetBuilder {
         IntUnaryOperator group = stratified ? i -> client.applyAsInt(i) * Labels.MAX_CLASSES + all.labels()[i] : client;
         String why = "; a fifth of them is for testing";
         require(all.size() >= LEAST_ROWS, name + " needs at least " + LEAST_ROWS + " rows, got " + all.size() + why);
-        drawn = rules.positions(all.size(), seed, () -> all.holdOut(rules).fifth(group, stratified, seed, this::note));
+        drawn = rules.positions(
+                all.size(),
+                seed,
+                () -> rules.privacy() != null
+                        ? RowHashes.split(name, all.holdOut(rules).hashes(), seed)
+                        : all.holdOut(rules).fifth(group, stratified, seed, this::note));
         if (drawn.get(0).length > 0) return List.of(all.at(drawn.get(1)), all.at(drawn.get(0)));
         boolean one = IntStream.range(0, all.size()).map(group).distinct().count() == 1;
         throw new IllegalArgumentException(name + " needs different rows, got "
                 + (one ? all.size() + " copies of one" : "one per class or client") + why);
-    }
-
-    /**
-     * How rows affect each other in a data set that was built here.
-     *
-     * @param remedy how its reader is given test examples
-     */
-    static List<Coupling> couplings(Dataset built, boolean testsGiven, String remedy) {
-        List<Coupling> all = new ArrayList<>();
-        if (!testsGiven) all.add(Coupling.testSplit(remedy));
-        if (built.numeric() && built.train().targetWidth() == 1) all.add(Coupling.TARGET_SCALE);
-        return all;
     }
 }

@@ -1,12 +1,9 @@
 package grapevine.data;
 
 import grapevine.core.Records;
-import grapevine.data.internal.coupling.Coupling;
-import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.data.internal.sampling.Pools;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
@@ -54,13 +51,5 @@ public record DrawnShards(Source source, int drawn, int shards, long seed) imple
 
     private int start(int shard, int examples) {
         return (int) ((long) examples * shard / shards);
-    }
-
-    static {
-        DeclaredCouplings.declare(DrawnShards.class, DrawnShards::couplings);
-    }
-
-    List<Coupling> couplings() {
-        return List.of(Coupling.byPosition("DrawnShards"));
     }
 }

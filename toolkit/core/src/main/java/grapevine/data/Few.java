@@ -1,11 +1,8 @@
 package grapevine.data;
 
 import grapevine.core.Records;
-import grapevine.data.internal.coupling.Coupling;
-import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.data.internal.sampling.Pools;
 import java.util.Arrays;
-import java.util.List;
 import java.util.SplittableRandom;
 
 /**
@@ -30,13 +27,5 @@ public record Few(Source source, int examples, long seed) implements Derived {
                         + all.name() + ", got " + examples);
         int[] drawn = Arrays.copyOf(Pools.order(all.train().size(), new SplittableRandom(seed)), examples);
         return all.keeping(drawn, all.test());
-    }
-
-    static {
-        DeclaredCouplings.declare(Few.class, Few::couplings);
-    }
-
-    List<Coupling> couplings() {
-        return List.of(Coupling.byPosition("Few"));
     }
 }

@@ -1,10 +1,7 @@
 package grapevine.data;
 
 import grapevine.core.Records;
-import grapevine.data.internal.coupling.Coupling;
-import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.data.internal.io.PublishedFiles;
-import java.util.List;
 import java.util.stream.IntStream;
 
 /**
@@ -36,14 +33,6 @@ public record FirstExamples(Source source, int train, int test) implements Deriv
         return all.keeping(
                 IntStream.range(0, train).toArray(),
                 all.test().at(IntStream.range(0, test).toArray()));
-    }
-
-    static {
-        DeclaredCouplings.declare(FirstExamples.class, FirstExamples::couplings);
-    }
-
-    List<Coupling> couplings() {
-        return List.of(Coupling.byPosition("FirstExamples"));
     }
 
     static {

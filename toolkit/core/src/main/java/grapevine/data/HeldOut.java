@@ -3,8 +3,8 @@ package grapevine.data;
 import grapevine.base.internal.Shares;
 import grapevine.base.internal.stored.Transient;
 import grapevine.core.Records;
-import grapevine.data.internal.coupling.Coupling;
-import grapevine.data.internal.coupling.DeclaredCouplings;
+import grapevine.data.internal.privacy.RowWise;
+import grapevine.data.internal.sampling.HashedExamples;
 import grapevine.data.internal.tables.SourceInputs;
 import grapevine.data.internal.tables.loading.ReaderRules;
 import java.util.List;
@@ -18,7 +18,8 @@ import java.util.List;
  * @param seed of the draw
  * @param rules set by Grapevine when it opens a stored run whose data it would now read otherwise
  */
-public record HeldOut(Source source, double share, long seed, @Transient ReaderRules rules) implements Derived {
+public record HeldOut(Source source, double share, long seed, @Transient ReaderRules rules)
+        implements Derived, RowWise {
 
     public HeldOut {
         rules = ReaderRules.orUsual(rules);
@@ -34,7 +35,8 @@ public record HeldOut(Source source, double share, long seed, @Transient ReaderR
     @Override
     public Dataset change(Dataset all) {
         List<int[]> parts = positions(all);
-        return all.keeping(parts.get(1), all.train().at(parts.get(0)))
+        return (rules.privacy() == null ? all : all.knowing("hashes", HashedExamples.hashes(all)))
+                .keeping(parts.get(1), all.train().at(parts.get(0)))
                 .splitBy(SourceInputs.byPosition("HeldOut", all.train().size(), seed, parts, null));
     }
 
@@ -45,23 +47,21 @@ public record HeldOut(Source source, double share, long seed, @Transient ReaderR
         Records.require(
                 held != size,
                 "HeldOut(source, share, seed) needs examples that are left for training, got " + size + " in all");
-        List<Integer> cuts = data.metadata().cuts();
+        boolean hashed = rules.privacy() != null && HashedExamples.canDraw(data);
+        List<Integer> cuts = hashed ? List.of() : data.metadata().cuts();
         if (rules.lenient() ? cuts.indexOf(size) > 0 : !cuts.isEmpty())
             return (rules.lenient() ? data.metadata().with("origins", List.of()) : data.metadata())
                     .cutOff(data.name(), size, held);
-        List<int[]> parts =
-                rules.positions(size, seed, () -> from.holdOut(rules).positions(held, seed));
+        List<int[]> parts = rules.positions(
+                size,
+                seed,
+                () -> hashed
+                        ? HashedExamples.draw(data, share, "HeldOut", seed)
+                        : from.holdOut(rules).positions(held, seed));
         Records.require(
-                parts.get(0).length != 0,
-                "HeldOut(source, share, seed) needs different examples, got " + size + " copies of one");
+                parts.get(0).length != 0 && parts.get(1).length != 0,
+                "HeldOut(source, share, seed) needs different examples, got " + size
+                        + (hashed ? " that were all drawn for one side" : " copies of one"));
         return parts;
-    }
-
-    static {
-        DeclaredCouplings.declare(HeldOut.class, HeldOut::couplings);
-    }
-
-    List<Coupling> couplings() {
-        return List.of(Coupling.byPosition("HeldOut"));
     }
 }

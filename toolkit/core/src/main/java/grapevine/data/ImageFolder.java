@@ -6,8 +6,6 @@ import grapevine.base.internal.files.FileNames;
 import grapevine.base.internal.stored.Added;
 import grapevine.base.internal.stored.Transient;
 import grapevine.core.Records;
-import grapevine.data.internal.coupling.Coupling;
-import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.data.internal.formats.FileTree;
 import grapevine.data.internal.formats.FolderLayout;
 import grapevine.data.internal.formats.ImageFolderReader;
@@ -16,6 +14,7 @@ import grapevine.data.internal.formats.MaskPairs;
 import grapevine.data.internal.formats.RawExamples;
 import grapevine.data.internal.images.ImageEncoding;
 import grapevine.data.internal.io.Memory;
+import grapevine.data.internal.privacy.RowWise;
 import grapevine.data.internal.tables.UntestedSites;
 import grapevine.data.internal.tables.loading.ReaderRules;
 import java.nio.file.Files;
@@ -70,7 +69,7 @@ public record ImageFolder(
         @Added Path testMasks,
         @Added("false") boolean exactClasses,
         @Transient ReaderRules rules)
-        implements Source {
+        implements Source, RowWise {
     private static final int DEFAULT_SIZE = 32;
 
     /**
@@ -211,7 +210,7 @@ public record ImageFolder(
         return Memory.recall(List.of(thumbnails ? thumbnails(false) : this, states), () -> read(this::pixels));
     }
 
-    /** For the toolkit's own use: the same examples, with one number for each file instead of its pixels. */
+    /** For the toolkit's own use: the same examples, with a few numbers for each file instead of its pixels. */
     public Dataset load(Function<List<Path>, float[]> numbers) {
         require(masks == null, "load(numbers) needs images with classes, got masks");
         return read((part, notes) -> ImageFolderReader.read(part, numbers));
@@ -260,13 +259,5 @@ public record ImageFolder(
             notes.add("the test images belong to no site; for OwnTestScores, give the test folder a folder per site");
         UntestedSites.note(sites, tested).ifPresent(notes::add);
         return data.clients(sites).notes(notes);
-    }
-
-    static {
-        DeclaredCouplings.declare(ImageFolder.class, ImageFolder::couplings);
-    }
-
-    List<Coupling> couplings() {
-        return layout().test().isEmpty() ? List.of(Coupling.testSplit("call test(folder)")) : List.of();
     }
 }

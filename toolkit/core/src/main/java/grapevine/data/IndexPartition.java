@@ -5,6 +5,7 @@ import static grapevine.core.Records.require;
 import grapevine.data.internal.formats.FileTree;
 import grapevine.data.internal.formats.IndexFile;
 import grapevine.data.internal.io.Memory;
+import grapevine.data.internal.privacy.RowWise;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -29,7 +30,7 @@ import org.apache.commons.codec.digest.DigestUtils;
  *
  * @param file the JSON file; if it has changed, it is read again
  */
-public record IndexPartition(Path file) implements Partition {
+public record IndexPartition(Path file) implements Partition, RowWise {
 
     /**
      * Checks the value; the file is read when the data are split.
@@ -105,7 +106,7 @@ public record IndexPartition(Path file) implements Partition {
      * @param partition whose indices count all training examples
      * @param validation which leaves some of them out and reorders the others
      */
-    public record Remainder(IndexPartition partition, HeldOut validation) implements Partition {
+    public record Remainder(IndexPartition partition, HeldOut validation) implements Partition, RowWise {
         /** The index that each remaining example had before. */
         @Override
         public int[] groups(Dataset dataset) {

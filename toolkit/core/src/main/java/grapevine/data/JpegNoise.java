@@ -1,9 +1,9 @@
 package grapevine.data;
 
 import grapevine.core.Records;
-import grapevine.data.internal.coupling.RowWise;
 import grapevine.data.internal.io.Jpeg;
 import grapevine.data.internal.io.Memory;
+import grapevine.data.internal.privacy.RowWise;
 import grapevine.data.internal.sampling.Pools;
 import java.nio.IntBuffer;
 import java.util.Arrays;

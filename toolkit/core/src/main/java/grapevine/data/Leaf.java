@@ -4,14 +4,13 @@ import static grapevine.core.Records.require;
 
 import grapevine.base.internal.stored.Added;
 import grapevine.base.internal.stored.Transient;
-import grapevine.data.internal.coupling.Coupling;
-import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.data.internal.formats.FileTree;
 import grapevine.data.internal.formats.LeafReader;
 import grapevine.data.internal.formats.LeftOutFiles;
 import grapevine.data.internal.formats.RawExamples;
 import grapevine.data.internal.images.ImageEncoding;
 import grapevine.data.internal.io.Memory;
+import grapevine.data.internal.privacy.RowWise;
 import grapevine.data.internal.tables.Labels;
 import grapevine.data.internal.tables.loading.ReaderRules;
 import java.nio.file.Path;
@@ -55,7 +54,7 @@ public record Leaf(
         long seed,
         @Added("0") int imageSize,
         @Transient ReaderRules rules)
-        implements Source {
+        implements Source, RowWise {
 
     /**
      * Checks the values; the files are read by {@link #load}.
@@ -152,14 +151,5 @@ public record Leaf(
                 .note()
                 .ifPresent(builder::note);
         return builder.build(parts).clients(clients);
-    }
-
-    static {
-        DeclaredCouplings.declare(Leaf.class, Leaf::couplings);
-    }
-
-    List<Coupling> couplings() {
-        return DatasetBuilder.couplings(
-                load(), test != null || LeafReader.files(path, rules.lenient()).size() == 2, "call test(file)");
     }
 }

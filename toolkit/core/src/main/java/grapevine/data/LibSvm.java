@@ -4,17 +4,15 @@ import grapevine.base.internal.files.FileNames;
 import grapevine.base.internal.stored.Added;
 import grapevine.base.internal.stored.Transient;
 import grapevine.core.Records;
-import grapevine.data.internal.coupling.Coupling;
-import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.data.internal.formats.FileTree;
 import grapevine.data.internal.formats.LibSvmFile;
 import grapevine.data.internal.formats.RawExamples;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.io.MissingDownload;
+import grapevine.data.internal.privacy.RowWise;
 import grapevine.data.internal.tables.loading.ReaderRules;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -39,7 +37,7 @@ import java.util.stream.Stream;
  */
 public record LibSvm(
         Path train, Optional<Path> test, long seed, @Added("\"AUTO\"") Target target, @Transient ReaderRules rules)
-        implements Source {
+        implements Source, RowWise {
 
     private static final String PAGE = "https://www.csie.ntu.edu.tw/~cjlin/libsvmtools/datasets/";
 
@@ -129,19 +127,5 @@ public record LibSvm(
                                 "LibSvm needs the file " + file + ", got none here or in " + DataFolder.path()
                                         + "; fetch it from " + PAGE + " and put it there",
                                 new MissingDownload(file.toString())));
-    }
-
-    static {
-        DeclaredCouplings.declare(LibSvm.class, LibSvm::couplings);
-    }
-
-    List<Coupling> couplings() {
-        List<Coupling> all =
-                new ArrayList<>(DatasetBuilder.couplings(load(), test.isPresent(), "use new LibSvm(train, test)"));
-        all.add(new Coupling(
-                Coupling.Kind.SHARED,
-                "the number of features, which follows the file's indices",
-                "pass a Dataset of a fixed width"));
-        return all;
     }
 }

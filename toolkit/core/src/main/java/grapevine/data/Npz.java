@@ -7,8 +7,6 @@ import grapevine.base.internal.stored.Added;
 import grapevine.base.internal.stored.Transient;
 import grapevine.core.Quoted;
 import grapevine.core.WholeFile;
-import grapevine.data.internal.coupling.Coupling;
-import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.data.internal.formats.FileTree;
 import grapevine.data.internal.formats.NpzFile;
 import grapevine.data.internal.formats.NpzWriter;
@@ -16,6 +14,7 @@ import grapevine.data.internal.formats.RawExamples;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.labels.LabelRows;
 import grapevine.data.internal.labels.LabelSpace;
+import grapevine.data.internal.privacy.RowWise;
 import grapevine.data.internal.tables.loading.ReaderRules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -60,7 +59,7 @@ import java.util.Set;
  */
 public record Npz(
         Path file, List<String> arrays, Target target, long seed, @Added Integer padding, @Transient ReaderRules rules)
-        implements Source {
+        implements Source, RowWise {
 
     /**
      * Checks the values; the file is read by {@link #load}.
@@ -184,14 +183,5 @@ public record Npz(
         if (data.masked()) npz.bytes("y_" + part, data.shape().subList(1, 3), samples.masks());
         else if (samples.targetWidth() > 0) npz.floats("y_" + part, List.of(samples.targetWidth()), samples.targets());
         else npz.integers("y_" + part, samples.labels());
-    }
-
-    static {
-        DeclaredCouplings.declare(Npz.class, Npz::couplings);
-    }
-
-    List<Coupling> couplings() {
-        return DatasetBuilder.couplings(
-                load(), new NpzFile(file, note -> {}).hasTests(arrays), "give it x_test and y_test");
     }
 }

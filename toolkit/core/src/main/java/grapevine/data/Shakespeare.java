@@ -3,11 +3,11 @@ package grapevine.data;
 import static grapevine.core.Records.require;
 
 import grapevine.core.Quoted;
-import grapevine.data.internal.coupling.PublicData;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.io.PublishedFiles;
 import grapevine.data.internal.io.Reading;
 import grapevine.data.internal.io.Remote;
+import grapevine.data.internal.privacy.PublicData;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;

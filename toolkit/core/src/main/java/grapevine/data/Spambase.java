@@ -1,9 +1,9 @@
 package grapevine.data;
 
 import grapevine.base.internal.stored.Transient;
-import grapevine.data.internal.coupling.PublicData;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.io.Remote;
+import grapevine.data.internal.privacy.PublicData;
 import grapevine.data.internal.tables.loading.ReaderRules;
 import java.nio.file.Path;
 import java.util.List;

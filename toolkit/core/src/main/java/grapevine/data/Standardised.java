@@ -1,10 +1,13 @@
 package grapevine.data;
 
 import grapevine.core.Records;
-import grapevine.data.internal.coupling.Coupling;
-import grapevine.data.internal.coupling.DeclaredCouplings;
+import grapevine.data.internal.privacy.NoisyStatistics;
+import grapevine.data.internal.privacy.Protection;
+import grapevine.data.internal.privacy.RowWise;
+import grapevine.data.internal.sampling.HashedExamples;
 import grapevine.data.internal.tables.Scaling;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Another source's data with every feature shifted and scaled to mean 0 and variance 1 over the training examples, as
@@ -17,7 +20,8 @@ import java.util.List;
  *
  * @param source the data; tables are standardised already
  */
-public record Standardised(Source source) implements Derived {
+public record Standardised(Source source) implements Derived, RowWise {
+    private static final int MOST_ESTIMATES = 64;
     private static final double CONSTANT = 1e-12; // a variance below this is rounding
 
     public Standardised {
@@ -27,40 +31,65 @@ public record Standardised(Source source) implements Derived {
 
     @Override
     public Dataset change(Dataset all) {
-        float[] features = all.train().features();
-        int width = all.train().width(), examples = all.train().size();
+        return Protection.within(source)
+                .map(privacy -> withNoise(all, privacy))
+                .orElseGet(() -> scaled(all, exact(all.train())));
+    }
+
+    private static Scaling[] exact(Samples train) {
+        float[] features = train.features();
+        int width = train.width(), examples = train.size();
         double[] mean = new double[width], variance = new double[width];
         for (int k = 0; k < features.length; k++) mean[k % width] += (double) features[k] / examples;
         for (int k = 0; k < features.length; k++)
             variance[k % width] += Math.pow(features[k] - mean[k % width], 2) / examples;
+        return IntStream.range(0, width)
+                .mapToObj(c -> new Scaling(mean[c], variance[c] > CONSTANT ? Math.sqrt(variance[c]) : 1))
+                .toArray(Scaling[]::new);
+    }
+
+    /**
+     * The noise grows with the number of estimates. So an image has one scale for each channel, and many other features have
+     * one for all. Each example gives one of its numbers for a scale.
+     */
+    private static Dataset withNoise(Dataset all, Protection privacy) {
+        Samples train = all.train();
+        boolean images = all.shape().size() == 3;
+        int columns = all.shape().get(images ? 0 : all.shape().size() - 1), width = train.width();
+        int scales = columns <= MOST_ESTIMATES ? columns : 1, each = width / scales;
+        List<Long> hashes = HashedExamples.hashes(all);
+        var statistics = new NoisyStatistics(privacy, train.size(), train.subjects(), scales, 0);
+        Scaling[] byFeature = new Scaling[width];
+        for (int s = 0; s < scales; s++) {
+            int first = images ? s * each : s, step = images ? 1 : scales;
+            Scaling found = Scaling.fit(
+                    IntStream.range(0, train.size())
+                            .mapToDouble(i -> train.features()[
+                                    i * width + first + step * Math.floorMod(hashes.get(i) >> 32, each)])
+                            .toArray(),
+                    statistics);
+            for (int k = 0; k < each; k++) byFeature[first + step * k] = found;
+        }
+        return scaled(all, byFeature)
+                .knowing("hashes", hashes)
+                .knowing("exposure", statistics.paidBy(all.metadata().exposure()));
+    }
+
+    private static Dataset scaled(Dataset all, Scaling[] byFeature) {
         return new Dataset(
                 all.name(),
                 all.shape(),
                 all.classes(),
-                scaled(all.train(), mean, variance),
-                scaled(all.test(), mean, variance),
-                all.metadata().scaled(width, c -> new Scaling(mean[c], deviation(variance[c]))));
-    }
-
-    private static double deviation(double variance) {
-        return variance > CONSTANT ? Math.sqrt(variance) : 1;
+                scaled(all.train(), byFeature),
+                scaled(all.test(), byFeature),
+                all.metadata().scaled(byFeature.length, c -> byFeature[c]));
     }
 
     /** Features that are constant in training, such as a black corner, become 0 in the training examples. */
-    private static Samples scaled(Samples old, double[] mean, double[] variance) {
+    private static Samples scaled(Samples old, Scaling[] byFeature) {
         float[] features = old.features().clone();
-        for (int k = 0; k < features.length; k++) {
-            int c = k % mean.length;
-            features[k] = (float) ((features[k] - mean[c]) / deviation(variance[c]));
-        }
+        for (int k = 0; k < features.length; k++)
+            features[k] = (float) byFeature[k % byFeature.length].apply(features[k]);
         return new Samples(features, old.labels(), old.masks(), old.targets(), old.subjects());
-    }
-
-    static {
-        DeclaredCouplings.declare(Standardised.class, Standardised::couplings);
-    }
-
-    List<Coupling> couplings() {
-        return List.of(new Coupling(Coupling.Kind.SHARED, "the means and deviations of Standardised", "leave it out"));
     }
 }

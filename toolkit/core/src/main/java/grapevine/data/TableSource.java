@@ -3,9 +3,8 @@ package grapevine.data;
 import grapevine.base.internal.stored.Added;
 import grapevine.base.internal.stored.Transient;
 import grapevine.core.Records;
-import grapevine.data.internal.coupling.Coupling;
-import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.data.internal.io.Memory;
+import grapevine.data.internal.privacy.RowWise;
 import grapevine.data.internal.tables.CellEdits;
 import grapevine.data.internal.tables.CellEdits.GapMark;
 import grapevine.data.internal.tables.CellEdits.Replacement;
@@ -89,7 +88,7 @@ public record TableSource(
         @Added("[]") List<RowMatch> dropRows,
         @Added("false") boolean holdOutRandom,
         @Transient ReaderRules rules)
-        implements Source {
+        implements Source, RowWise {
 
     public TableSource {
         rules = ReaderRules.orUsual(rules);
@@ -386,14 +385,5 @@ public record TableSource(
     @Override
     public Partition partition() {
         return clients != null ? new ByClient() : new Iid();
-    }
-
-    static {
-        DeclaredCouplings.declare(TableSource.class, TableSource::couplings);
-    }
-
-    List<Coupling> couplings() {
-        return TableSources.couplings(
-                test != null || splitBy != null ? List.of() : List.of(Coupling.testSplit("call test(rows)")), window);
     }
 }

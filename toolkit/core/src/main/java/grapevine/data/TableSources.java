@@ -1,7 +1,6 @@
 package grapevine.data;
 
 import grapevine.core.Records;
-import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.tables.Dialect;
 import grapevine.data.internal.tables.Metadata;
 import grapevine.data.internal.tables.RowChoices;
@@ -126,10 +125,5 @@ final class TableSources {
         float[] targets = new float[rows.labels.length];
         for (int i = 0; i < targets.length; i++) targets[i] = (float) scale.apply(rows.labels[i]);
         return Samples.numeric(rows.features, targets, targets.length).of(rows.clients);
-    }
-
-    static List<Coupling> couplings(List<Coupling> split, Window window) {
-        List<Coupling> ofRows = plus(split, Coupling.TABLE);
-        return window == null ? ofRows : plus(ofRows, Coupling.WINDOWS);
     }
 }

@@ -5,10 +5,10 @@ import static grapevine.core.Records.require;
 import grapevine.base.internal.stored.Added;
 import grapevine.base.internal.stored.Transient;
 import grapevine.core.Records;
-import grapevine.data.internal.coupling.Coupling;
-import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.data.internal.formats.FileTree;
 import grapevine.data.internal.io.Memory;
+import grapevine.data.internal.privacy.RowHashes;
+import grapevine.data.internal.privacy.RowWise;
 import grapevine.data.internal.tables.loading.ReaderRules;
 import grapevine.data.internal.tables.loading.SiteFiles;
 import grapevine.data.internal.text.PlainTextReader;
@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * Plain texts of your own: one file, or a folder with a file or a subfolder for each client. They need no labels, so they
@@ -50,7 +51,7 @@ public record TextFiles(
         @Added("[]") List<String> files,
         @Added("true") boolean pairs,
         @Transient ReaderRules rules)
-        implements TextSource {
+        implements TextSource, RowWise {
 
     /** Checks the values; the files are read by {@link #texts}. */
     public TextFiles {
@@ -119,12 +120,25 @@ public record TextFiles(
         if (found.hasTests())
             return Texts.unlabelled(
                     name, clients, examples(reader, sites, clients), examples(reader, found.bySite(true), clients));
+        if (rules.privacy() != null) return byHash(name, clients, examples(reader, sites, clients));
         if (clients.isEmpty()) return Texts.inParts(name, reader.read(found.all(), 4));
         return Texts.byAuthor(
                 name,
                 clients,
                 sites.values().stream().map(own -> reader.read(own, 2)).toList(),
                 true);
+    }
+
+    private static Texts byHash(String name, List<String> clients, List<Texts.Example> all) {
+        List<List<Texts.Example>> parts = RowHashes.split(
+                        name,
+                        RowHashes.of(all.size(), k -> RowHashes.of(all.get(k).text()), k -> all.get(k)
+                                .client()),
+                        0)
+                .stream()
+                .map(part -> IntStream.of(part).mapToObj(all::get).toList())
+                .toList();
+        return Texts.unlabelled(name, clients, parts.get(1), parts.get(0));
     }
 
     private static List<Texts.Example> examples(
@@ -141,15 +155,5 @@ public record TextFiles(
     @Override
     public Partition partition() {
         return Files.exists(folder) && !siteFiles().namesSites() ? new Iid() : new ByClient();
-    }
-
-    static {
-        DeclaredCouplings.declare(TextFiles.class, TextFiles::couplings);
-    }
-
-    List<Coupling> couplings() {
-        return siteFiles().hasTests()
-                ? List.of()
-                : List.of(new Coupling(Coupling.Kind.WITHIN_CLIENT, "the test split of TextFiles", "call test(file)"));
     }
 }

@@ -1,9 +1,6 @@
 package grapevine.data;
 
 import grapevine.core.Records;
-import grapevine.data.internal.coupling.Coupling;
-import grapevine.data.internal.coupling.DeclaredCouplings;
-import java.util.List;
 import java.util.SplittableRandom;
 
 /**
@@ -39,13 +36,5 @@ public record WrongLabels(Source source, double share, long seed) implements Der
         for (int k = 0; k < labels.length; k++)
             if (random.nextDouble() < share) labels[k] = (labels[k] + random.nextInt(1, classes)) % classes;
         return all.with(all.train().labelled(labels), all.test());
-    }
-
-    static {
-        DeclaredCouplings.declare(WrongLabels.class, WrongLabels::couplings);
-    }
-
-    List<Coupling> couplings() {
-        return List.of(Coupling.byPosition("WrongLabels"));
     }
 }

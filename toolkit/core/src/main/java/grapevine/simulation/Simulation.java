@@ -27,6 +27,7 @@ import grapevine.machine.internal.fusion.SparseRows;
 import grapevine.simulation.internal.AlgorithmUsage;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.links.RoundOutcome;
+import grapevine.simulation.internal.local.PrivacyLedger;
 import grapevine.simulation.internal.local.PrivacyRules;
 import grapevine.simulation.internal.plan.RunPlan;
 import grapevine.simulation.internal.rounds.Draws;
@@ -386,6 +387,11 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
         return row.crashed() == null
                 && !atFork(row.round())
                 && Survivors.crashed(plan, row.round(), row.time()) != null;
+    }
+
+    /** What the run has spent; empty unless it promises privacy. */
+    public Optional<PrivacyLedger> privacy() {
+        return execution.ledger();
     }
 
     private Map<String, double[]> measureAll(boolean timed) {

@@ -9,6 +9,7 @@ import grapevine.core.internal.gradients.ClippedGradients;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
 import grapevine.data.internal.labels.LabelSpace;
+import grapevine.data.internal.privacy.Exposure;
 import grapevine.machine.Feed;
 import grapevine.tasks.internal.AugmentedExamples;
 import grapevine.tasks.internal.ModelTask;
@@ -27,6 +28,7 @@ abstract sealed class DataTask implements ModelTask, ClippedGradients permits Bl
     final List<int[]> shares;
     ShiftedData shift; // null: none
     List<Integer> declaredSamples; // null: the real numbers
+    private Exposure exposure = Exposure.ONE_EXAMPLE;
 
     DataTask(Dataset data, List<int[]> shares) {
         if (shares == null
@@ -76,6 +78,16 @@ abstract sealed class DataTask implements ModelTask, ClippedGradients permits Bl
     @Override
     public final void declareSamples(List<Integer> sizes) {
         declaredSamples = List.copyOf(sizes);
+    }
+
+    @Override
+    public final void declareExposure(Exposure known) {
+        exposure = known;
+    }
+
+    @Override
+    public final Exposure exposure() {
+        return exposure;
     }
 
     @Override

@@ -4,9 +4,7 @@ import static grapevine.core.Records.require;
 
 import ai.djl.nn.Block;
 import grapevine.data.Source;
-import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.tasks.internal.SourceEncoder;
-import grapevine.tasks.internal.transformer.Passages;
 import grapevine.tasks.internal.transformer.Transformer;
 import grapevine.tasks.internal.transformer.TransformerSizes;
 import java.util.function.Supplier;
@@ -58,10 +56,5 @@ public record MoeTransformer(Experts experts, int layers, int heads, int context
     @Override
     public Source encode(Source data) {
         return sizes().encode(data);
-    }
-
-    static {
-        DeclaredCouplings.declareEncoder(
-                MoeTransformer.class, Source.class, (model, data) -> Passages.couplings("the transformer's"));
     }
 }

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Experiment;
 import grapevine.Run;
-import grapevine.data.internal.coupling.Coupling;
 import grapevine.internal.migration.OldReaders;
 import java.io.IOException;
 import java.nio.file.Files;

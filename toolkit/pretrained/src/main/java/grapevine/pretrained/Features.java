@@ -13,11 +13,10 @@ import grapevine.data.Source;
 import grapevine.data.Standardised;
 import grapevine.data.TextSource;
 import grapevine.data.Texts;
-import grapevine.data.internal.coupling.Coupling;
-import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.data.internal.formats.ImageFolderReader;
 import grapevine.data.internal.images.ImageEncoding;
 import grapevine.data.internal.io.Memory;
+import grapevine.data.internal.privacy.RowWise;
 import grapevine.data.internal.tables.Metadata;
 import grapevine.data.internal.tables.loading.ReaderRules;
 import grapevine.inference.internal.InputEncoding;
@@ -28,7 +27,6 @@ import grapevine.pretrained.internal.encoders.PhotoFiles;
 import grapevine.pretrained.internal.resnet.ImagePreparation;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -73,7 +71,7 @@ public record Features(
         boolean standardised,
         @Added("false") boolean truncated,
         @Transient ReaderRules rules)
-        implements Derived {
+        implements Derived, RowWise {
     private static final int MIN_SIZE = 16, SMALL_IMAGES = 96, LARGE_IMAGES = 224, MAX_SIZE = 512;
 
     /**
@@ -113,7 +111,7 @@ public record Features(
         return new Features(source, model, pixels, standardised, truncated, rules);
     }
 
-    /** With false, the features are exactly the model's, as differential privacy needs them. */
+    /** With false, the features are exactly the model's. */
     public Features standardised(boolean standardised) {
         return new Features(source, model, imageSize, standardised, truncated, rules);
     }
@@ -261,7 +259,7 @@ public record Features(
     private ImageEncoding encoding(Source sized) {
         Dataset all = sized.load();
         requireImages(all);
-        InputEncoding input = InputEncoding.of(sized, all).get();
+        InputEncoding input = InputEncoding.of(sized, all, false).get();
         require(
                 input.kind() == InputEncoding.Kind.IMAGE && input.scales().isEmpty(),
                 "encode(images) needs a source whose pixels are those of image files, got one that changes them");
@@ -274,17 +272,5 @@ public record Features(
         double[][] rows = new double[inputs.count()][width];
         for (int k = 0; k < features.length; k++) rows[k / width][k % width] = features[k];
         return rows;
-    }
-
-    static {
-        DeclaredCouplings.declare(Features.class, Features::couplings);
-    }
-
-    List<Coupling> couplings() {
-        List<Coupling> all = new ArrayList<>(ImageSizes.couplings(source));
-        if (standardised)
-            all.add(new Coupling(
-                    Coupling.Kind.SHARED, "the means and deviations of Features", "call standardised(false)"));
-        return all;
     }
 }

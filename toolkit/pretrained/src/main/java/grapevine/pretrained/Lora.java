@@ -6,8 +6,6 @@ import ai.djl.nn.Block;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.data.Source;
-import grapevine.data.internal.coupling.Coupling;
-import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.pretrained.internal.files.Architecture;
 import grapevine.pretrained.internal.files.ModelFiles;
 import grapevine.pretrained.internal.language.Adapters;
@@ -16,7 +14,6 @@ import grapevine.pretrained.internal.language.LoraBlock;
 import grapevine.pretrained.internal.language.Projection;
 import grapevine.tasks.internal.SourceEncoder;
 import grapevine.tasks.internal.TextEncoder;
-import grapevine.tasks.internal.transformer.Passages;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -188,13 +185,5 @@ public record Lora(
     @Override
     public Source encode(Source data) {
         return new TokenSource.TestSample(TokenSource.of(data, model, context), Math.max(1, testTokens / context));
-    }
-
-    static {
-        DeclaredCouplings.declareEncoder(Lora.class, Source.class, Lora::couplings);
-    }
-
-    List<Coupling> couplings(Source data) {
-        return Passages.couplings("Lora's");
     }
 }

@@ -4,8 +4,6 @@ import static grapevine.core.Records.require;
 
 import ai.djl.nn.Block;
 import grapevine.data.Source;
-import grapevine.data.internal.coupling.Coupling;
-import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.internal.sources.ImageSizes;
 import grapevine.pretrained.internal.files.ModelFiles;
 import grapevine.pretrained.internal.files.ResNetTensors;
@@ -13,7 +11,6 @@ import grapevine.pretrained.internal.resnet.ImagePreparation;
 import grapevine.pretrained.internal.resnet.ResNetBlock;
 import grapevine.pretrained.internal.resnet.ResNetLayers;
 import grapevine.tasks.internal.SourceEncoder;
-import java.util.List;
 import java.util.function.Supplier;
 
 /**
@@ -99,13 +96,5 @@ public record PretrainedResNet(PretrainedModel model, int size, int frozenStages
         Source sized = ImageSizes.upTo(data, size);
         ImagePreparation.require("PretrainedResNet(name) needs ", sized.load(), "choose another model");
         return sized;
-    }
-
-    static {
-        DeclaredCouplings.declareEncoder(PretrainedResNet.class, Source.class, PretrainedResNet::couplings);
-    }
-
-    List<Coupling> couplings(Source data) {
-        return ImageSizes.couplings(data);
     }
 }

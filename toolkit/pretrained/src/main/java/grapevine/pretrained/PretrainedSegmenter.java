@@ -5,8 +5,6 @@ import static grapevine.core.Records.require;
 import ai.djl.nn.Block;
 import grapevine.data.Dataset;
 import grapevine.data.Source;
-import grapevine.data.internal.coupling.Coupling;
-import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.data.internal.io.Memory;
 import grapevine.internal.sources.ImageSizes;
 import grapevine.pretrained.internal.encoders.SegmenterBlock;
@@ -114,13 +112,5 @@ public record PretrainedSegmenter(PretrainedModel model, int size, int channels)
             return needs;
         });
         return sized;
-    }
-
-    static {
-        DeclaredCouplings.declareEncoder(PretrainedSegmenter.class, Source.class, PretrainedSegmenter::couplings);
-    }
-
-    List<Coupling> couplings(Source data) {
-        return ImageSizes.couplings(data);
     }
 }

@@ -9,6 +9,7 @@ import grapevine.data.Source;
 import grapevine.data.TextSource;
 import grapevine.data.Texts;
 import grapevine.data.internal.io.Memory;
+import grapevine.data.internal.privacy.Protection;
 import grapevine.internal.code.Text;
 import grapevine.pretrained.internal.files.ModelFiles;
 import grapevine.pretrained.internal.files.Tokenizer;
@@ -36,7 +37,7 @@ record TokenSource(TextSource texts, PretrainedModel model, int context) impleme
                     Tokenizer tokenizer = files.tokenizer()) {
                 int vocabulary = DecoderConfig.of(files).vocabulary();
                 return new Passages(text -> tokenizer.encode(text, false, vocabulary), context, "call context(tokens)")
-                        .of(all);
+                        .of(all, Protection.within(texts).isPresent());
             }
         });
     }

@@ -82,8 +82,8 @@ public record InputEncoding(
         this(kind, shape, table, firstIndex, scales, null);
     }
 
-    /** The encoding of a source's data. The supplier reads no files. */
-    public static Supplier<InputEncoding> of(Source source, Dataset data) {
+    /** The encoding of a source's data. The supplier reads no files. Its {@code ranges} show single rows. */
+    public static Supplier<InputEncoding> of(Source source, Dataset data, boolean ranges) {
         Source origin = source;
         while (origin instanceof Derived derived && !appliesPretrainedModel(derived)) {
             if (changesFeaturesUnrecorded(derived))
@@ -91,17 +91,17 @@ public record InputEncoding(
             origin = derived.source();
         }
         boolean libSvm = origin instanceof LibSvm;
-        return () -> recorded(data, libSvm);
+        return () -> recorded(data, libSvm, ranges);
     }
 
-    private static InputEncoding recorded(Dataset data, boolean libSvm) {
+    private static InputEncoding recorded(Dataset data, boolean libSvm, boolean withRanges) {
         Metadata known = data.metadata();
         Kind kind = known.pretrained() != null
                 ? Kind.PRETRAINED
                 : known.encoding() != null
                         ? Kind.TABLE
                         : libSvm ? Kind.LIBSVM : hasPixels(data) ? Kind.IMAGE : Kind.NUMBERS;
-        FeatureRanges ranges = kind == Kind.IMAGE || kind == Kind.PRETRAINED
+        FeatureRanges ranges = kind == Kind.IMAGE || kind == Kind.PRETRAINED || !withRanges
                 ? null
                 : FeatureRanges.of(
                         data.train().features(),

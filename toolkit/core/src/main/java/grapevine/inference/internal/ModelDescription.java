@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * @param base identifies the frozen language model that the weights adapt; null for other models
  * @param imageSize the side to which the model itself resizes images; null if it does not
  * @param encoder the checksum of the frozen encoder whose features the weights decode; null for other models
- * @param privacy what a real site spent on the model; null for other models
+ * @param privacy what a private run on a user's data has spent on the model; null for other models
  */
 @Persistent("model files")
 public record ModelDescription(
@@ -47,10 +47,12 @@ public record ModelDescription(
      * Takes the data as they are now, and leaves the work until a description is needed.
      *
      * @param own the user's block; null if the architecture has a name
+     * @param ranges whether it may hold the smallest and largest features
      */
-    public static Supplier<ModelDescription> of(String architecture, Supplier<? extends Block> own, Source source) {
+    public static Supplier<ModelDescription> of(
+            String architecture, Supplier<? extends Block> own, Source source, boolean ranges) {
         Dataset data = source.load();
-        Supplier<InputEncoding> input = InputEncoding.of(source, data);
+        Supplier<InputEncoding> input = InputEncoding.of(source, data, ranges);
         return () -> {
             Block block = own != null ? own.get() : Models.named(architecture, data);
             if (block instanceof LanguageModel language)

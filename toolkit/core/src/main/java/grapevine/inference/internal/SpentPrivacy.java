@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The guarantee for the examples of the real site or the peers that made a model.
+ * The guarantee for the examples of the real site or the clients that made a model.
  *
  * @param epsilon a number as text, since JSON has no infinity
  * @param notCovered sentences on what the guarantee leaves out
- * @param allPeers whether epsilon is the largest of all peers, whose mean the model is
+ * @param allPeers whether epsilon is the largest of all clients
  */
 @Persistent("model files")
 public record SpentPrivacy(String epsilon, double delta, List<String> notCovered, @Added("false") boolean allPeers) {
@@ -43,7 +43,7 @@ public record SpentPrivacy(String epsilon, double delta, List<String> notCovered
                         .stripTrailingZeros()
                         .toPlainString();
         return "epsilon " + rounded + " at delta " + delta + " for the examples of "
-                + (allPeers ? "every peer" : "its own site")
+                + (allPeers ? "every client" : "its own site")
                 + notCovered.stream()
                         .map(sentence -> "\n" + SampleContents.printable(sentence))
                         .collect(Collectors.joining());

@@ -125,7 +125,8 @@ record CsvFile(OldSplit split) implements ReaderRules.FileReader {
                         .toList(),
                 options,
                 Dialect.AUTO.asHint(List.of()),
-                null);
+                null,
+                false);
         Function<int[], EncodedTable.Rows> encode =
                 some -> new EncodedTable.Rows(encoding.features(values, null, some), label.at(some), new double[0]);
         Function<int[], long[]> named =

@@ -11,6 +11,7 @@ import grapevine.data.IndexPartition;
 import grapevine.data.LibSvm;
 import grapevine.data.Source;
 import grapevine.data.Target;
+import grapevine.data.internal.privacy.Protection;
 import grapevine.data.internal.tables.loading.ReaderRules;
 import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Setup;
@@ -189,7 +190,8 @@ public final class OldData {
         read = Records.with(read, "partition", Records.with(rest, "validation", ruled.apply(rest.validation())));
         boolean ownTexts =
                 from.encoder().isEmpty() && !LenientWords.within(from.data()).equals(from.data());
-        return setup.with("learning", from.validation() > 0 || ownTexts ? Records.with(read, "rules", holdOuts) : read);
+        if (from.validation() > 0 || ownTexts) read = Records.with(read, "rules", holdOuts);
+        return setup.with("learning", read.withPrivacy(Protection.NONE)); // private runs read their data as all others
     }
 
     private static Setup with(Setup setup, UnaryOperator<Source> change) {

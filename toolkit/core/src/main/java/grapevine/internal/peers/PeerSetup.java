@@ -59,7 +59,7 @@ public interface PeerSetup {
     /** Lines that name the words, extremes and statistics of the sample that a plan for the sites' own data holds. */
     List<String> carried();
 
-    /** For peers on this machine: the simulation's warning about steps from the data that epsilon does not cover. */
+    /** For peers on this machine: a sentence if epsilon is infinite although the run has noise. */
     List<String> privacyWarnings();
 
     /** For the author of a plan: warnings about words and classes that few examples of the sample have. */

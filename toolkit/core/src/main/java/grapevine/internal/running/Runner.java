@@ -7,6 +7,7 @@ import com.google.gson.JsonObject;
 import grapevine.base.internal.UserNotes;
 import grapevine.core.History;
 import grapevine.core.Metric;
+import grapevine.core.Records;
 import grapevine.core.Schedule;
 import grapevine.core.Snapshot;
 import grapevine.core.internal.ReceivedMessage;
@@ -16,6 +17,7 @@ import grapevine.data.Dataset;
 import grapevine.inference.TrainedModel;
 import grapevine.inference.internal.ModelDescription;
 import grapevine.inference.internal.Predictor;
+import grapevine.inference.internal.SpentPrivacy;
 import grapevine.internal.code.CodeHash;
 import grapevine.internal.code.Text;
 import grapevine.internal.report.FailedTraining;
@@ -41,6 +43,7 @@ import grapevine.simulation.Simulation;
 import grapevine.simulation.internal.AlgorithmUsage;
 import grapevine.simulation.internal.clients.ClientRun;
 import grapevine.simulation.internal.clients.ClientRun.TestedNetwork;
+import grapevine.simulation.internal.local.PrivacyLedger;
 import grapevine.tasks.internal.ModelTask;
 import grapevine.tasks.internal.WholeModel;
 import java.util.HashSet;
@@ -88,8 +91,8 @@ public final class Runner implements AutoCloseable {
      * @param initialModel null: the task's own start, which also serves a run that is about to be restored
      * @param rounds whether it is about to do rounds, for which it then needs the memory
      */
-    public Runner(Setup setup, Lineage lineage, float[] initialModel, boolean rounds) {
-        this.setup = setup;
+    public Runner(Setup chosen, Lineage lineage, float[] initialModel, boolean rounds) {
+        setup = lineage.prepared(chosen);
         this.lineage = lineage;
         int clients = setup.topology().clients();
         if (clients > MANY) System.out.printf(Locale.ROOT, "Preparing %,d clients%n", clients);
@@ -151,7 +154,8 @@ public final class Runner implements AutoCloseable {
      * @param recorded gives the entry in its lineage, if they differ
      */
     public Runner fork(
-            Setup next, Function<Setup, Lineage.Fork> recorded, Consumer<String> notes, Consumer<String> warnings) {
+            Setup chosen, Function<Setup, Lineage.Fork> recorded, Consumer<String> notes, Consumer<String> warnings) {
+        Setup next = chosen.preparedLike(setup);
         ForkRules.check(setup, next);
 
         Setup before = setup.unsaved(), after = next.unsaved();
@@ -220,6 +224,7 @@ public final class Runner implements AutoCloseable {
         if (optionWarnings == null || Thread.currentThread().isInterrupted()) return;
         AlgorithmUsage usage = ended ? loop.usage() : loop.usage().soFar();
         if (examined.add(usage)) optionWarnings.print(OptionWarnings.find(setup, new ObservedRun(() -> loop, usage)));
+        loop.privacy().flatMap(PrivacyLedger::why).ifPresent(why -> optionWarnings.print(List.of(why)));
         if (ended) loop.turnoutNote(true).ifPresent(optionWarnings::note);
     }
 
@@ -369,11 +374,23 @@ public final class Runner implements AutoCloseable {
 
     private TrainedModel trained(FromData from, float[] row, OptionalInt client) {
         ModelDescription description =
-                describe.get(client.orElse(0) % describe.size()).get();
+                Records.with(describe.get(client.orElse(0) % describe.size()).get(), "privacy", spent(from));
         WholeModel model = ((ModelTask) loop.task()).whole(row, client);
         Predictor predictor =
                 Predictor.of(description, from.ofClient(client.orElse(0)).blocks(description), model, setup.runsOn());
         return new TrainedModel(from.shift() == null ? predictor.showing(dataset.orElseThrow()) : predictor);
+    }
+
+    /** Null unless the run is private and its noise is secret, which it is for a user's data. */
+    private SpentPrivacy spent(FromData from) {
+        return loop.privacy()
+                .filter(any -> from.rules().privacy() != null)
+                .map(ledger -> new SpentPrivacy(
+                        Double.toString(ledger.worst()),
+                        ledger.delta(),
+                        ledger.why().stream().toList(),
+                        true))
+                .orElse(null);
     }
 
     void requireSharedLayers(String call) {

@@ -18,8 +18,18 @@ public final class DataIdentity {
     private static final int DIGITS = 8;
 
     /** The metadata that only describe the examples, or that the checksum covers. */
-    private static final List<String> DESCRIPTIVE =
-            List.of("clients", "notes", "featureScales", "firstIndex", "encoding", "columns", "pretrained", "origins");
+    private static final List<String> DESCRIPTIVE = List.of(
+            "clients",
+            "notes",
+            "featureScales",
+            "firstIndex",
+            "encoding",
+            "columns",
+            "pretrained",
+            "origins",
+            "hashes",
+            "groupHashes",
+            "exposure");
 
     private DataIdentity() {}
 

@@ -49,7 +49,7 @@ public final class RunInputs {
     /** Those of an experiment, whose data have just been loaded. */
     public RunInputs(Setup setup, Optional<Dataset> data) {
         if (setup.learning() instanceof FromData from)
-            NestedSources.map(from.data(), source -> {
+            NestedSources.map(from.read(), source -> {
                 if (source instanceof CsvTexts texts) sources.add(texts.inputs());
                 return source;
             });
@@ -73,7 +73,8 @@ public final class RunInputs {
         if (from.hasChecksum(checksum)) return setup;
         List<SourceInputs> saved = List.of(GSON.fromJson(run.get(NAME), SourceInputs[].class)),
                 left = new ArrayList<>(saved);
-        FromData data = Records.with(from, "data", NestedSources.withRules(from.data(), one -> rules(one, left)));
+        FromData data = Records.with(
+                from, "data", NestedSources.withRules(from.data(), one -> rules(one, left, !from.isProtected())));
         Setup restored = setup.with("learning", data);
         try {
             SourceInputs first = saved.get(0);
@@ -89,10 +90,10 @@ public final class RunInputs {
     }
 
     /** Takes the inputs of a source out of the list, if they come next. */
-    private static ReaderRules rules(Source source, List<SourceInputs> left) {
+    private static ReaderRules rules(Source source, List<SourceInputs> left, boolean lenient) {
         boolean next =
                 !left.isEmpty() && left.get(0).source().equals(source.getClass().getSimpleName());
-        return Records.with(Records.with(ReaderRules.USUAL, "lenient", true), "saved", next ? left.remove(0) : null);
+        return Records.with(Records.with(ReaderRules.USUAL, "lenient", lenient), "saved", next ? left.remove(0) : null);
     }
 
     private static JsonElement packed(long[] rows) {

@@ -73,6 +73,7 @@ public final class ForkRules {
     private static void checkLearning(Learning before, Learning after) {
         if (before.equals(after)) return;
         if (before instanceof FromData old && after instanceof FromData now) {
+            if (old.withPrivacy(null).equals(now.withPrivacy(null))) return;
             Map<String, Object> parts = Records.components(now);
             Records.components(old).forEach((name, value) -> {
                 if (!Objects.equals(value, parts.get(name))) refuse(LEARNING.getOrDefault(name, "the same " + name));

@@ -28,13 +28,18 @@ import grapevine.data.Shift;
 import grapevine.data.Source;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.labels.LabelSpace;
+import grapevine.data.internal.privacy.Protection;
+import grapevine.data.internal.privacy.RowWise;
+import grapevine.data.internal.sampling.HashedExamples;
 import grapevine.data.internal.sampling.HoldOut;
 import grapevine.data.internal.tables.loading.ReaderRules;
 import grapevine.inference.internal.ModelDescription;
 import grapevine.inference.internal.WarmStart;
+import grapevine.internal.code.CodeHash;
 import grapevine.internal.code.Text;
 import grapevine.internal.report.ChanceLevel;
 import grapevine.internal.sources.LenientWords;
+import grapevine.internal.sources.NestedSources;
 import grapevine.simulation.Attackers;
 import grapevine.tasks.Architectures;
 import grapevine.tasks.Autoencoder;
@@ -60,6 +65,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -78,7 +84,8 @@ import java.util.stream.Stream;
  * @param pyTorchInitialisation whether layers start as in PyTorch
  * @param shift how examples differ by client and round; null: not at all
  * @param publicExamples the share of the training examples that belong to no client, and that all can read; 0: none
- * @param rules of a stored run, for its validation examples and its model
+ * @param publicStart whether the weights of {@code startFrom} reveal nothing about the data
+ * @param rules of a private or a stored run, for dealing and holding out examples, and for its model
  */
 @Persistent(value = "saved runs, pictures, sweep keys and job files", name = "grapevine.FromData")
 public record FromData(
@@ -93,6 +100,7 @@ public record FromData(
         @Added("false") boolean pyTorchInitialisation,
         @Added Shift shift,
         @Added("0") double publicExamples,
+        @Added("false") boolean publicStart,
         @Transient ReaderRules rules)
         implements Learning {
 
@@ -123,7 +131,7 @@ public record FromData(
 
     /** Synthetic digits, split at random. */
     public FromData() {
-        this(new Digits(), new Iid(), null, null, null, null, false, 0, false, null, 0, null);
+        this(new Digits(), new Iid(), null, null, null, null, false, 0, false, null, 0, false, null);
     }
 
     @Override
@@ -133,14 +141,32 @@ public record FromData(
 
     /** The data as the model reads them. */
     public Source source() {
+        Source read = read();
         return encoder()
-                .map(encoder -> encoder.encode(data))
-                .orElseGet(() -> rules.lenient() ? LenientWords.within(data) : data);
+                .map(encoder -> encoder.encode(read))
+                .orElseGet(() -> rules.lenient() ? LenientWords.within(read) : read);
+    }
+
+    /** The data before a model encodes them, which a private run reads in its own way. */
+    public Source read() {
+        return isProtected() ? NestedSources.withPrivacy(data, Records.with(rules.privacy(), "fixed", false)) : data;
+    }
+
+    /** Whether these are a user's data that a private run prepares row by row. */
+    public boolean isProtected() {
+        return rules.privacy() != null && !rules.privacy().equals(Protection.NONE);
+    }
+
+    /** A copy that is prepared for this private run, or for none. */
+    public FromData withPrivacy(Protection privacy) {
+        return Objects.equals(privacy, rules.privacy())
+                ? this
+                : Records.with(this, "rules", rules.withPrivacy(privacy));
     }
 
     /** Whether the model reads features that a pretrained one has computed, whose last digits differ by processor. */
     public boolean hasPretrainedFeatures() {
-        return encoder().isEmpty() && data.load().metadata().pretrained() != null;
+        return encoder().isEmpty() && read().load().metadata().pretrained() != null;
     }
 
     /** The model, if it reads the data in a way of its own. */
@@ -187,7 +213,8 @@ public record FromData(
 
     /** Describes the model and the encoding of the data as they are now, even if their files change later. */
     public Supplier<ModelDescription> description(long seed) {
-        return ModelDescription.of(modelName(), model instanceof Own own ? own.block() : null, source().forSeed(seed));
+        return ModelDescription.of(
+                modelName(), model instanceof Own own ? own.block() : null, source().forSeed(seed), !isProtected());
     }
 
     /** Makes new blocks without loading the data. */
@@ -241,7 +268,7 @@ public record FromData(
                                 + "; give them the same pretrained model, context and testTokens");
             else
                 require(
-                        own.source().equals(data) && !(own.block() instanceof Vae),
+                        own.source().equals(read()) && !(own.block() instanceof Vae),
                         "model(architectures) needs models that take the examples as they are, got " + own.modelCall()
                                 + ", which encodes or resizes them, or is an autoencoder");
         }
@@ -280,7 +307,8 @@ public record FromData(
                 && holdOut(dataset.train()).hasManyEqualExamples();
         return dataset.checksum()
                 + partition.checksum()
-                + (validation > 0 && validatesByBlocks(dataset) ? "2" : redrawn ? "1" : "");
+                + (validation > 0 && validatesByBlocks(dataset) ? "2" : redrawn ? "1" : "")
+                + (isProtected() && (dealsByHash() || validation > 0 || publicExamples > 0) ? "3" : "");
     }
 
     @Override
@@ -431,7 +459,7 @@ public record FromData(
 
     /** The positions of the validation examples. They do not depend on how the others are dealt. */
     private BitSet validated(RandomStreams streams) {
-        if (validation == 0 || !validatesByBlocks(dataset(streams)))
+        if (validation == 0 || !validatesByBlocks(dataset(streams)) || drawsByHash(dataset(streams)))
             return drawn("validation(share)", validation, new BitSet(), streams);
         Dataset data = dataset(streams);
         int size = data.train().size();
@@ -446,6 +474,15 @@ public record FromData(
     /** Whether the validation examples are whole groups or the latest rows, since the test rows are. */
     private boolean validatesByBlocks(Dataset data) {
         return !rules.lenient() && !data.metadata().cuts().isEmpty();
+    }
+
+    private boolean drawsByHash(Dataset data) {
+        return isProtected() && HashedExamples.canDraw(data);
+    }
+
+    /** A partition of the user's may mean certain positions, so it gets the real examples. */
+    boolean dealsByHash() {
+        return isProtected() && !(partition instanceof RowWise) && CodeHash.isToolkit(partition.getClass());
     }
 
     /** The positions of the public examples, none of which is a validation example. */
@@ -463,6 +500,12 @@ public record FromData(
                 taken.isEmpty() || most < free.length,
                 call + " needs to leave training examples, got " + share + " beside validation(" + validation + ")");
         long seed = streams.of("validation").nextLong();
+        if (drawsByHash(dataset(streams))) {
+            int[] hashed =
+                    HashedExamples.draw(dataset(streams), share, call, seed).get(0);
+            return dealtOf(
+                    call, Arrays.stream(hashed).filter(k -> !taken.get(k)).toArray(), size);
+        }
 
         int[] drawn = Memory.recall(
                 train.features(), List.of(HoldOut.class, train.labels(), most, seed, taken, rules), () -> holdOut(
@@ -516,7 +559,12 @@ public record FromData(
     }
 
     private List<int[]> dealt(int clients, RandomStreams streams) {
-        int[] groups = partition.groups(dataset(streams));
+        return dealsByHash()
+                ? PrivateDealing.shares(dataset(streams), partition, clients, groups -> dealt(groups, clients, streams))
+                : dealt(partition.groups(dataset(streams)), clients, streams);
+    }
+
+    private List<int[]> dealt(int[] groups, int clients, RandomStreams streams) {
         int dealt = partition.dealt(clients, groups.length);
         int[] counts = imbalance == null
                 ? Imbalance.equal(clients, dealt)

@@ -50,6 +50,14 @@ public record Lineage(List<Fork> forks) {
         return new Lineage(Stream.concat(forks.stream(), Stream.of(fork)).toList());
     }
 
+    /** The settings with the data as the run has prepared them before its first fork. */
+    public Setup prepared(Setup setup) {
+        boolean concerned = setup.learning() instanceof FromData from
+                && from.isProtected()
+                && !from.rules().privacy().fixed();
+        return concerned ? readable().findFirst().map(setup::preparedLike).orElse(setup) : setup;
+    }
+
     /**
      * A simulation with the settings after these forks, before its first round, or before it goes on from a file or from
      * another one.
@@ -58,7 +66,7 @@ public record Lineage(List<Fork> forks) {
      * @param rounds whether it is about to do rounds, for which it then needs the memory
      */
     public Simulation<?> start(Setup setup, float[] initialModel, boolean rounds) {
-        Plan plan = setup.plan();
+        Plan plan = prepared(setup).plan();
         if (!isEmpty()) plan = Records.with(plan, "subject", Records.with(plan.subject(), "changes", changes()));
         Simulation<?> loop = rounds ? Simulation.forRounds(plan, initialModel) : Simulation.of(plan, initialModel);
         loop.forked(this::network, 0);

@@ -5,6 +5,7 @@ import grapevine.base.internal.stored.Persistent;
 import grapevine.data.Dataset;
 import grapevine.data.Partition;
 import grapevine.data.Samples;
+import grapevine.data.internal.privacy.RowWise;
 import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -17,7 +18,7 @@ import java.util.stream.IntStream;
  * @param planned whether the client, too, goes by its number in {@code sizes}, since its real one is private
  */
 @Persistent(value = "the folder of peers on this machine, while they run", name = "grapevine.OwnShare")
-public record OwnShare(int client, List<Integer> sizes, @Added("false") boolean planned) implements Partition {
+public record OwnShare(int client, List<Integer> sizes, @Added("false") boolean planned) implements Partition, RowWise {
 
     public OwnShare(int client, List<Integer> sizes) {
         this(client, sizes, false);

@@ -10,6 +10,7 @@ import grapevine.channel.Timing;
 import grapevine.core.Algorithm;
 import grapevine.core.ClientAlgorithm;
 import grapevine.core.Consensus;
+import grapevine.core.GradientPrivacy;
 import grapevine.core.LocalWork;
 import grapevine.core.LossFunction;
 import grapevine.core.Metric;
@@ -28,6 +29,7 @@ import grapevine.core.internal.networks.NetworkTask;
 import grapevine.data.HeldOut;
 import grapevine.data.IndexPartition;
 import grapevine.data.Source;
+import grapevine.data.internal.privacy.Protection;
 import grapevine.graph.ColumnStochasticWeights;
 import grapevine.graph.GraphSchedule;
 import grapevine.graph.MetropolisWeights;
@@ -40,11 +42,13 @@ import grapevine.graph.Weights;
 import grapevine.internal.Arguments;
 import grapevine.internal.code.Text;
 import grapevine.internal.report.FailedTraining;
+import grapevine.internal.sources.PublicSources;
 import grapevine.metrics.ClientScores;
 import grapevine.metrics.ConsensusDistance;
 import grapevine.metrics.ConsensusError;
 import grapevine.metrics.MeanModelScores;
 import grapevine.metrics.SynchronisationIndex;
+import grapevine.privacy.internal.accounting.NoisyAggregation;
 import grapevine.simulation.Attackers;
 import grapevine.simulation.Mixing;
 import grapevine.simulation.NetworkSettings;
@@ -63,6 +67,7 @@ import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -144,6 +149,46 @@ public record Setup(
                 consensus == null || consensus.promises().contains(Promise.MERGES_MODELS),
                 "consensus(operator) needs an operator that merges models alone, got " + Text.of(consensus));
         require("algorithm(algorithm)", Arguments.required("algorithm", algorithm), "Algorithm<Name.State>");
+        if (learning instanceof FromData from) {
+            Protection kept = from.rules().privacy();
+            learning = from.withPrivacy(protection(algorithm, training, topology)
+                    .filter(any -> !PublicSources.isPublic(from.data()))
+                    .map(now -> kept != null
+                                    && kept.fixed()
+                                    && (kept.equals(Protection.NONE) || kept.clients() == now.clients())
+                            ? kept
+                            : now)
+                    .orElse(null));
+        }
+    }
+
+    /** What these settings ask of the readers of a user's data; empty unless they promise privacy. */
+    Optional<Protection> protection() {
+        return protection(algorithm, training, topology);
+    }
+
+    private static Optional<Protection> protection(Algorithm<?> algorithm, Training training, Topology graph) {
+        if (algorithm instanceof NoisyAggregation server)
+            return Optional.of(new Protection(
+                    server.noiseMultiplier(),
+                    Math.max(1, graph.participants()),
+                    graph.clients(),
+                    server.delta(),
+                    false));
+        return training.trainWith().stream()
+                .filter(GradientPrivacy.class::isInstance)
+                .map(GradientPrivacy.class::cast)
+                .map(option -> new Protection(
+                        option.noiseMultiplier(), (long) training.batch() * graph.clients(), 0, option.delta(), false))
+                .findFirst();
+    }
+
+    /** A copy whose data are prepared as those of an earlier private run were, whatever its own noise and batch are. */
+    public Setup preparedLike(Setup earlier) {
+        if (!(learning instanceof FromData now && earlier.learning instanceof FromData then)) return this;
+        Protection kept = then.rules().privacy();
+        if (kept == null || kept.equals(now.rules().privacy())) return this;
+        return with("learning", now.withPrivacy(Records.with(kept, "fixed", true)));
     }
 
     private static String whyUnconnected(Topology graph) {
@@ -575,6 +620,7 @@ public record Setup(
         if (task instanceof NetworkTask network) network.shareStatistics(served() && !local);
         boolean owned = learning instanceof FromData;
         try {
+            RowReach.of(this).ifPresent(exposure -> ((ModelTask) task).declareExposure(exposure));
             if (observation.evaluateOn() != null) ((ModelTask) task).drawTestSample(observation.evaluateOn());
             return new Plan(
                     algorithm,

@@ -3,12 +3,11 @@ package grapevine.internal.sources;
 import grapevine.data.ImageFolder;
 import grapevine.data.Leaf;
 import grapevine.data.Source;
-import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.formats.ImageFolderReader;
 import grapevine.data.internal.formats.LeafReader;
+import grapevine.data.internal.privacy.Protection;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.ToIntFunction;
@@ -38,25 +37,18 @@ public final class ImageSizes {
 
     /**
      * For a model that resizes its inputs to this size. Images are read at that size, or at their own if they are
-     * smaller. A size that the user chose stays.
+     * smaller and the run is not private. A size that the user chose stays.
      */
     public static Source upTo(Source data, int size) {
         return NestedSources.map(data, source -> Resizing.of(source)
                 .filter(images -> !images.chosen() && images.size() < size && Files.isDirectory(images.folder()))
-                .flatMap(images -> Optional.of(Math.min(size, ImageFolderReader.longestSide(images.folder())))
+                .flatMap(images -> Optional.of(
+                                Protection.within(source).isPresent()
+                                        ? size
+                                        : Math.min(size, ImageFolderReader.longestSide(images.folder())))
                         .filter(side -> side > images.size())
                         .map(images.at()::apply))
                 .orElse(source));
-    }
-
-    /** Unless the user chose a size, one large image makes {@link #upTo} read all others at another one. */
-    public static List<Coupling> couplings(Source data) {
-        return defaults(data).equals(data)
-                ? List.of()
-                : List.of(new Coupling(
-                        Coupling.Kind.SHARED,
-                        "the size of the images, which follows the largest",
-                        "call size(pixels) of an ImageFolder, or imageSize(pixels) of a Leaf"));
     }
 
     /** For a model that takes only this size. A size that the user chose stays. */

@@ -5,6 +5,7 @@ import grapevine.data.Csv;
 import grapevine.data.ImageFolder;
 import grapevine.data.Leaf;
 import grapevine.data.Source;
+import grapevine.data.internal.privacy.Protection;
 import grapevine.data.internal.tables.loading.ReaderRules;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
@@ -30,6 +31,13 @@ public final class NestedSources {
     public static Source withRules(Source source, Function<Source, ReaderRules> rules) {
         return map(
                 source, one -> takesRules(one) ? (Source) Records.with((Record) one, "rules", rules.apply(one)) : one);
+    }
+
+    /** The source as a private run reads it. */
+    public static Source withPrivacy(Source source, Protection privacy) {
+        return withRules(
+                source,
+                one -> ((ReaderRules) Records.withTransients((Record) one).get("rules")).withPrivacy(privacy));
     }
 
     private static boolean takesRules(Source source) {

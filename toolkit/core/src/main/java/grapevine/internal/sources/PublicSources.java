@@ -5,7 +5,7 @@ import grapevine.data.Drawn;
 import grapevine.data.EachSeed;
 import grapevine.data.LibSvm;
 import grapevine.data.Source;
-import grapevine.data.internal.coupling.PublicData;
+import grapevine.data.internal.privacy.PublicData;
 import java.util.List;
 
 /** Tells the data that anybody can have from a user's own. */

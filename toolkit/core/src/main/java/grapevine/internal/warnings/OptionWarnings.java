@@ -11,17 +11,15 @@ import grapevine.core.Records;
 import grapevine.core.internal.NeedsLocalSteps;
 import grapevine.core.internal.messages.SendsNothing;
 import grapevine.data.Dataset;
-import grapevine.data.Derived;
 import grapevine.data.IndexPartition;
-import grapevine.data.Source;
-import grapevine.data.internal.coupling.Coupling;
-import grapevine.data.internal.coupling.DeclaredCouplings;
+import grapevine.data.internal.privacy.Exposure;
 import grapevine.data.internal.tables.UntestedSites;
 import grapevine.graph.Participants;
 import grapevine.internal.code.Text;
 import grapevine.internal.settings.ClientNames;
 import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Lineage;
+import grapevine.internal.settings.RowReach;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.settings.VirtualTimeRules;
 import grapevine.metrics.OwnTestScores;
@@ -74,7 +72,7 @@ public final class OptionWarnings {
         lateStart(setup).ifPresent(all::add);
         all.addAll(new ClientNames(setup).warnings());
         if (!setup.centralized()) all.addAll(new VirtualTimeRules(setup).warnings());
-        all.addAll(PrivacyWarning.of(setup));
+        RowReach.of(setup).flatMap(Exposure::why).ifPresent(all::add);
         return all;
     }
 
@@ -159,13 +157,13 @@ public final class OptionWarnings {
     private static Optional<String> shuffledIndices(Setup setup) {
         if (!(setup.learning() instanceof FromData from) || !(from.partition() instanceof IndexPartition))
             return Optional.empty();
-        Source origin = from.data();
-        while (origin instanceof Derived derived) origin = derived.source();
-        return DeclaredCouplings.of(origin)
-                .filter(steps -> steps.stream().anyMatch(Coupling::isTestSplit))
-                .map(steps ->
-                        "The indices of IndexPartition count the training examples after the test split, and not the"
-                                + " rows of the file; Npz.write(source.load(), file) exports them in that order.");
+        if (from.source().load().metadata().inputs().stream()
+                .limit(1)
+                .allMatch(
+                        first -> first.testRows().length == 0 || first.source().equals("HeldOut")))
+            return Optional.empty();
+        return Optional.of("The indices of IndexPartition count the training examples after the test split, and not the"
+                + " rows of the file; Npz.write(source.load(), file) exports them in that order.");
     }
 
     /** The sites that own scores leave out. */

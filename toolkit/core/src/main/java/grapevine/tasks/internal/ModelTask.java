@@ -7,6 +7,7 @@ import grapevine.core.internal.SiteTests;
 import grapevine.core.internal.evaluation.TestSample;
 import grapevine.core.internal.shift.Shiftable;
 import grapevine.data.Samples;
+import grapevine.data.internal.privacy.Exposure;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -29,6 +30,12 @@ public interface ModelTask extends Task, SiteTests.Provider, Shiftable, TestSamp
      * gradients can then draw batches.
      */
     void declareSamples(List<Integer> sizes);
+
+    /** Tells how far a row of the data reaches in a private run. */
+    void declareExposure(Exposure exposure);
+
+    /** What {@link #declareExposure} was told; one example by default. */
+    Exposure exposure();
 
     /**
      * All that a model predicts with: its trained weights, the frozen ones and its statistics.

@@ -60,7 +60,7 @@ public final class DerivedMetrics {
         return ClientStatistic.of(metric)
                 .filter(statistic ->
                         row.values().getOrDefault(statistic.metric(), new double[0]).length > (oneClient ? 0 : 1))
-                .map(statistic -> plus(row, metric, statistic.value(row.counted(statistic.metric()))))
+                .map(statistic -> plus(row, metric, statistic.value(row.ofClients(statistic.metric()))))
                 .orElse(row);
     }
 

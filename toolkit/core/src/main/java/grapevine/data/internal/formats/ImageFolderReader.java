@@ -82,8 +82,13 @@ public final class ImageFolderReader {
 
     /** The listed images with their labels, and one number each instead of pixels. */
     public static RawExamples read(ImageListing files, Function<List<Path>, float[]> numbers) {
+        float[] features = numbers.apply(files.images());
         return new RawExamples(
-                List.of(1), numbers.apply(files.images()), new double[0], files.labels(), Copies.ints(files.sites()));
+                List.of(features.length / files.images().size()),
+                features,
+                new double[0],
+                files.labels(),
+                Copies.ints(files.sites()));
     }
 
     private static byte[] masks(

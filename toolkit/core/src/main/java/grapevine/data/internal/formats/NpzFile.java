@@ -136,11 +136,6 @@ public final class NpzFile {
                 .orElse(List.of());
     }
 
-    /** Whether the chosen arrays, or the usual ones, include test examples. */
-    public boolean hasTests(List<String> chosen) {
-        return (chosen.isEmpty() ? usualArrays() : chosen).size() > 2;
-    }
-
     /** The arrays that have not been read. */
     public List<String> unused() {
         return names.stream().filter(name -> !used.contains(name)).toList();

@@ -1,5 +1,7 @@
 package grapevine.data.internal.sampling;
 
+import grapevine.data.internal.privacy.RowHashes;
+import grapevine.data.internal.text.OriginalTexts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -15,7 +17,7 @@ import java.util.stream.Stream;
 
 /** Draws the examples that are held out of training. A record that was entered several times stays on one side. */
 public final class HoldOut {
-    private static final int ONE_IN = 5, COPIES_TOGETHER = 3;
+    private static final int ONE_IN = 5;
     private final float[] features, targets;
     private final int[] labels, subjects;
     private final int size, width;
@@ -110,35 +112,36 @@ public final class HoldOut {
     }
 
     /**
-     * The positions of about a fifth of the examples, and those of the others; either may be empty. Adding or removing an
-     * example adds or removes just that example on one side, since each is drawn from its own features and the seed.
-     *
-     * <p>Only the first few copies of an example stay together. Each further one is drawn by its number, so that a table
-     * with few distinct rows trains on all of them. Copies are interchangeable, so it does not matter which is removed.
+     * The positions of about a fifth of the examples, and those of the others; either may be empty. Each is drawn by
+     * its {@link RowHashes hash}.
      *
      * @param label the class or the target at a position
      */
     public static List<int[]> byContent(float[] features, int width, IntToDoubleFunction label, long seed) {
-        record Example(long hash, double label) {}
-        Map<Example, Integer> copies = new HashMap<>();
+        List<Long> hashes = RowHashes.of(
+                features.length / width,
+                i -> hash(features, width, i, seed),
+                i -> Double.doubleToLongBits(label.applyAsDouble(i)));
         IntStream.Builder held = IntStream.builder(), others = IntStream.builder();
-        for (int i = 0; i < features.length / width; i++) {
-            long hash = hash(features, width, i, seed);
-            int copy = copies.merge(new Example(hash, label.applyAsDouble(i)), 1, Integer::sum);
-            long drawn = mix(hash + Math.max(copy, COPIES_TOGETHER));
-            (Math.floorMod(drawn, ONE_IN) == 0 ? held : others).add(i);
-        }
+        for (int i = 0; i < hashes.size(); i++) (Math.floorMod(hashes.get(i), ONE_IN) == 0 ? held : others).add(i);
         return List.of(held.build().toArray(), others.build().toArray());
+    }
+
+    /** The {@link RowHashes} of the examples. Those of texts do not depend on how their features were rounded. */
+    public List<Long> hashes() {
+        List<String> texts = OriginalTexts.of(features);
+        return RowHashes.of(
+                size,
+                i -> texts.isEmpty() ? hash(features, width, i, 0) : RowHashes.of(texts.get(i)),
+                i -> RowHashes.mix(
+                        targets.length == 0 ? RowHashes.mix(0, labels[i]) : hash(targets, targets.length / size, i, 0),
+                        subjects.length == 0 ? 0 : subjects[i]));
     }
 
     /** A hash of one example's features, long enough to tell it from all others. */
     public static long hash(float[] features, int width, int example, long seed) {
-        long hash = mix(seed);
-        for (int k = 0; k < width; k++) hash = mix(hash + Float.floatToIntBits(features[example * width + k]));
+        long hash = RowHashes.mix(0, seed);
+        for (int k = 0; k < width; k++) hash = RowHashes.mix(hash, Float.floatToIntBits(features[example * width + k]));
         return hash;
-    }
-
-    private static long mix(long value) {
-        return new SplittableRandom(value).nextLong();
     }
 }

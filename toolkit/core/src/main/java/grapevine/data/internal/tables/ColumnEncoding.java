@@ -4,6 +4,7 @@ import grapevine.base.internal.stored.Added;
 import grapevine.base.internal.stored.Persistent;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
+import grapevine.data.internal.privacy.NoisyStatistics;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -111,6 +112,35 @@ public record ColumnEncoding(
                 usual,
                 type == Type.WORDS ? Scaling.NONE : Scaling.fit(training),
                 dottedMonthFirst);
+    }
+
+    /** Takes fill, scaling and categories from noisy statistics of the training values. Rare words get no feature. */
+    public ColumnEncoding estimated(double[] training, NoisyStatistics statistics) {
+        boolean rounds = type == Type.NUMBER; // in any case, or one row would decide it for all
+        Scaling scale = type == Type.WORDS
+                ? Scaling.NONE
+                : Scaling.fit(
+                        Arrays.stream(training)
+                                .map(value -> rounds ? (float) value : value)
+                                .toArray(),
+                        statistics);
+        List<String> kept = type != Type.WORDS
+                ? List.of()
+                : statistics.frequent(training).stream().map(words::get).toList();
+        if (type == Type.WORDS && kept.isEmpty()) kept = List.of(""); // a column needs a feature
+        return new ColumnEncoding(
+                        name,
+                        type,
+                        kept,
+                        literal,
+                        unit,
+                        decimal,
+                        dayFirst,
+                        rounds,
+                        scale.mean(),
+                        scale,
+                        dottedMonthFirst)
+                .sorted();
     }
 
     /** The same with its categories in sorted order. */

@@ -5,6 +5,8 @@ import grapevine.base.internal.stored.Persistent;
 import grapevine.base.internal.stored.Transient;
 import grapevine.core.Records;
 import grapevine.data.internal.labels.LabelSpace;
+import grapevine.data.internal.privacy.Exposure;
+import grapevine.data.internal.privacy.RowHashes;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -29,6 +31,10 @@ import java.util.stream.Stream;
  *     are such rows too, and last the number of all; otherwise empty
  * @param origins the position of each training example in the order that the cuts refer to; empty if it is theirs
  * @param labelSpace null unless the targets are several labels per example, or a class per token
+ * @param hashes of the training examples as they were read, by which a private run draws them; empty if those of
+ *     the features serve
+ * @param groupHashes those of their groups, if a private run holds out whole groups; otherwise empty
+ * @param exposure how far a row of the data reaches; null is {@link Exposure#ONE_EXAMPLE}
  * @param inputs of each source that has split the examples, the innermost first
  */
 @Persistent("job files")
@@ -44,6 +50,9 @@ public record Metadata(
         @Added("[]") List<Integer> cuts,
         @Added("[]") List<Integer> origins,
         @Added LabelSpace labelSpace,
+        @Added("[]") List<Long> hashes,
+        @Added("[]") List<Long> groupHashes,
+        @Added Exposure exposure,
         @Transient List<SourceInputs> inputs) {
     /** Nothing is known. */
     public static final Metadata NONE = new Metadata(
@@ -58,6 +67,9 @@ public record Metadata(
             List.of(),
             List.of(),
             null,
+            List.of(),
+            List.of(),
+            null,
             List.of());
 
     public Metadata {
@@ -65,6 +77,9 @@ public record Metadata(
         columns = List.copyOf(columns);
         origins = List.copyOf(origins);
         cuts = List.copyOf(cuts);
+        hashes = List.copyOf(hashes);
+        groupHashes = List.copyOf(groupHashes);
+        exposure = exposure == null ? Exposure.ONE_EXAMPLE : exposure;
         inputs = inputs == null ? List.of() : List.copyOf(inputs);
         notes = List.copyOf(notes);
         featureScales = featureScales.stream().allMatch(Scaling.NONE::equals) ? List.of() : List.copyOf(featureScales);
@@ -84,11 +99,22 @@ public record Metadata(
 
     /** Records that only the training examples at these positions remain, in this order. */
     public Metadata keeping(int[] positions) {
+        Metadata kept =
+                with("hashes", mixedAgain(hashes, positions)).with("groupHashes", mixedAgain(groupHashes, positions));
         return cuts.isEmpty()
-                ? this
-                : with(
+                ? kept
+                : kept.with(
                         "origins",
                         Arrays.stream(positions).mapToObj(this::origin).toList());
+    }
+
+    /** A second draw with the same seed is then independent of the one that has left these positions. */
+    private static List<Long> mixedAgain(List<Long> all, int[] positions) {
+        return all.isEmpty()
+                ? all
+                : Arrays.stream(positions)
+                        .mapToObj(k -> RowHashes.mix(all.get(k), 0))
+                        .toList();
     }
 
     private int origin(int position) {

@@ -1,6 +1,7 @@
 package grapevine.data.internal.tables;
 
 import grapevine.base.internal.stored.Persistent;
+import grapevine.data.internal.privacy.NoisyStatistics;
 
 /** Standardisation of a number: minus the mean, divided by the standard deviation. */
 @Persistent("model files and job files")
@@ -24,6 +25,12 @@ public record Scaling(double mean, double deviation) {
             constant &= Math.abs(value - values[0]) <= 4 * Math.ulp(value);
         }
         return new Scaling(mean, constant || variance == 0 ? 1 : Math.sqrt(variance));
+    }
+
+    /** About the same from noisy estimates; NaN is a gap. */
+    public static Scaling fit(double[] values, NoisyStatistics statistics) {
+        NoisyStatistics.Scale scale = statistics.scale(values);
+        return new Scaling(scale.centre(), scale.spread());
     }
 
     /** The standardised value. */

@@ -2,6 +2,7 @@ package grapevine.data.internal.tables;
 
 import grapevine.base.internal.stored.Persistent;
 import grapevine.core.Records;
+import grapevine.data.internal.privacy.NoisyStatistics;
 import it.unimi.dsi.fastutil.doubles.DoubleArrayList;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,24 +34,35 @@ public record SiteScaling(ColumnEncoding sites, List<List<Scaling>> scalings) {
      *
      * @param sites of all rows; negative for a site that is no client
      * @param pooled the encodings of the columns, fitted on all sites
+     * @param noisy null unless a private run estimates them
      */
     public static SiteScaling fit(
-            TypedColumn sites, boolean fromFiles, List<ColumnEncoding> pooled, List<double[]> values, int[] training) {
+            TypedColumn sites,
+            boolean fromFiles,
+            List<ColumnEncoding> pooled,
+            List<double[]> values,
+            int[] training,
+            NoisyStatistics noisy) {
         int count = sites.encoding.words().size();
         List<List<Scaling>> scalings =
                 Stream.<List<Scaling>>generate(ArrayList::new).limit(count).toList();
         for (int c = 0; c < pooled.size(); c++) {
             DoubleArrayList[] own = new DoubleArrayList[count];
             Arrays.setAll(own, site -> new DoubleArrayList());
-            for (int row : training) own[(int) sites.values[row]].add(values.get(c)[row]);
+            for (int row : training)
+                if (noisy == null) own[(int) sites.values[row]].add(values.get(c)[row]);
+                else
+                    for (int site = 0; site < count; site++)
+                        own[site].add(sites.values[row] == site ? values.get(c)[row] : Double.NaN);
             for (int site = 0; site < count; site++)
-                scalings.get(site).add(fit(pooled.get(c), own[site].toDoubleArray()));
+                scalings.get(site).add(fit(pooled.get(c), own[site].toDoubleArray(), noisy));
         }
         return new SiteScaling(fromFiles ? Records.with(sites.encoding, "name", COLUMN) : sites.encoding, scalings);
     }
 
     /** What a site's rows cannot tell comes from all sites: the deviation of equal values, and the mean of none. */
-    private static Scaling fit(ColumnEncoding pooled, double[] values) {
+    private static Scaling fit(ColumnEncoding pooled, double[] values, NoisyStatistics noisy) {
+        if (noisy != null && pooled.type() != ColumnEncoding.Type.WORDS) return Scaling.fit(values, noisy);
         long different = Arrays.stream(values)
                 .filter(value -> !Double.isNaN(value))
                 .distinct()

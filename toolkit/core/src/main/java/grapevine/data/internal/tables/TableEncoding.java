@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * @param clients the column of sites, if corrections or windows depend on it; otherwise null
  * @param bySite null unless each site has its own scaling, which then replaces that of the columns
  * @param asWritten the columns about whose cells no doubt is raised
+ * @param bound features lie within plus and minus this, since their scales are noisy estimates; 0 if these are exact
  */
 @Persistent("model files and job files")
 public record TableEncoding(
@@ -38,8 +39,9 @@ public record TableEncoding(
         @Added RowChoices windows,
         @Added String clients,
         @Added SiteScaling bySite,
-        @Added("[]") List<String> asWritten) {
-    private static final int FEW_WORDS = 6;
+        @Added("[]") List<String> asWritten,
+        @Added("0") double bound) {
+    private static final int FEW_WORDS = 6, BOUND = 5;
 
     public TableEncoding {
         Records.require(
@@ -60,7 +62,12 @@ public record TableEncoding(
     }
 
     public static TableEncoding of(
-            String label, List<ColumnEncoding> columns, TableOptions options, Dialect dialect, SiteScaling bySite) {
+            String label,
+            List<ColumnEncoding> columns,
+            TableOptions options,
+            Dialect dialect,
+            SiteScaling bySite,
+            boolean noisy) {
         CellEdits edits = options.edits().equals(CellEdits.NONE) ? null : options.edits();
         RowChoices windows = options.rows().hasWindows() ? options.rows() : null;
         return new TableEncoding(
@@ -73,7 +80,8 @@ public record TableEncoding(
                 windows,
                 edits == null && windows == null ? null : options.clients(),
                 bySite,
-                options.settled().asWritten());
+                options.settled().asWritten(),
+                noisy ? BOUND : 0);
     }
 
     /** The number of features of a row. */
@@ -200,6 +208,7 @@ public record TableEncoding(
             if (site < 0 || column.type() == ColumnEncoding.Type.WORDS) column.write(value, features, at);
             else if (!Double.isNaN(value))
                 features[at] = (float) scaling(c, site).apply(column.rounded(value));
+            if (bound > 0) features[at] = (float) Math.max(-bound, Math.min(bound, features[at]));
             at += column.width();
         }
     }

@@ -1,6 +1,7 @@
 package grapevine.data.internal.tables;
 
 import grapevine.core.Records;
+import grapevine.data.internal.privacy.RowHashes;
 import it.unimi.dsi.fastutil.doubles.DoubleArrayList;
 import it.unimi.dsi.fastutil.doubles.DoubleList;
 import java.math.BigDecimal;
@@ -79,6 +80,26 @@ public final class TypedColumn {
         double[] some = new double[rows.length];
         for (int i = 0; i < rows.length; i++) some[i] = values[rows[i]];
         return some;
+    }
+
+    /** Its values for an encoding that may lack some of its words. */
+    public double[] valuesIn(ColumnEncoding fitted) {
+        if (fitted.words().equals(encoding.words())) return values;
+        int[] positions =
+                encoding.words().stream().mapToInt(fitted.words()::indexOf).toArray();
+        return Arrays.stream(values)
+                .map(value -> value >= 0 ? positions[(int) value] : value)
+                .toArray();
+    }
+
+    /** A hash of each row's value that depends on no other row. With {@code rounds}, it is that of the nearest float. */
+    public long[] hashes(boolean rounds) {
+        long[] words = encoding.words().stream().mapToLong(RowHashes::of).toArray();
+        return Arrays.stream(values)
+                .mapToLong(value -> isWords() && value >= 0
+                        ? words[(int) value]
+                        : Double.doubleToLongBits(rounds ? (float) value : value))
+                .toArray();
     }
 
     public int missing() {

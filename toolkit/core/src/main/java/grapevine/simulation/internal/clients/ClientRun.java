@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** What all rounds and tests of an algorithm in phases share. */
@@ -44,6 +45,7 @@ public final class ClientRun {
     final DataType type;
     final boolean predicts; // by a rule of its own
     final ClientMemory memory;
+    final Consumer<String> unbounded; // is told why a private run has no finite epsilon
     private final NDManager base;
     private final NetworkType common;
     private final ModelPart sharedPart;
@@ -58,7 +60,9 @@ public final class ClientRun {
             ClientMemory memory,
             LocalColumns localColumns,
             DataType type,
-            NDManager base) {
+            NDManager base,
+            Consumer<String> unbounded) {
+        this.unbounded = unbounded;
         this.plan = plan;
         this.memory = memory;
         this.localColumns = localColumns;

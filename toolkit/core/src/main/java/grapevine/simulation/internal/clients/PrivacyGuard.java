@@ -10,7 +10,6 @@ import grapevine.simulation.internal.plan.RunPlan;
 import grapevine.simulation.internal.plan.TrainingSettings;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Keeps a client's data from reaching its messages past the noise of private gradients. The algorithm's arithmetic is not
@@ -20,22 +19,31 @@ final class PrivacyGuard {
     private final RoundScope round;
     private final int owner;
     private final boolean active;
-    private final Set<String> notes; // of which the run tells the user
+    private final boolean tests; // whether the outputs are the scores of a private run
     private boolean unprotectedLoss; // whether the loss that is being computed trains only closed networks
 
-    PrivacyGuard(RoundScope round, int owner, Set<String> notes) {
-        this.notes = notes;
+    PrivacyGuard(RoundScope round, int owner) {
         this.round = round;
         this.owner = owner;
         active = round.privacy().isPresent() && owner != ClientMemory.NOBODY;
+        tests = round.testing() && round.plan().training().privacy() != null && owner != ClientMemory.NOBODY;
     }
 
     /** Refuses something that the client does, if the run promises privacy. */
     void refuse(String does) {
         if (active) throw refusal(does, "leave out one of the two");
+        if (tests) predictsWithoutNoise(does);
+    }
+
+    private void predictsWithoutNoise(String does) {
+        round.run()
+                .unbounded
+                .accept(round.run().name() + "'s predict " + does + "; without it, epsilon describes the shared model");
     }
 
     void reads(NetworkState network) {
+        if (tests && round.memory().get(mark(network)).isPresent())
+            predictsWithoutNoise("reads \"" + Quoted.of(network.name) + "\", which was trained without noise");
         if (!unprotectedLoss && isClosed(network))
             throw refusal(
                     "reads \"" + Quoted.of(network.name) + "\" after training it without noise",
@@ -60,6 +68,7 @@ final class PrivacyGuard {
 
     /** Runs the training of some views, of which the first draws the batches if it is {@code onData}. */
     void training(List<LearnerView> views, boolean onData, Runnable steps) {
+        if (tests && onData) predictsWithoutNoise("trains without noise");
         if (active && onData) {
             if (views.get(0).options().privacy() == null) views.forEach(view -> close(view.state()));
             else if (views.size() > 1)
@@ -79,11 +88,7 @@ final class PrivacyGuard {
             throw refusal(
                     "trains me.model() without noise",
                     "the run's epsilon covers that model, so keep a personal one in me.model(\"personal\")");
-        else {
-            round.memory().put(mark(network), round.manager().create(new double[] {1}));
-            notes.add("trains \"" + Quoted.of(network.name) + "\" without noise, so epsilon covers the messages,"
-                    + " but neither the scores of that network nor a saved run");
-        }
+        else round.memory().put(mark(network), round.manager().create(new double[] {1}));
     }
 
     /** The private gradients of a view, if it has to take such. The accountant knows only the experiment's settings. */

@@ -74,7 +74,7 @@ abstract class RoundParty {
         this.id = id;
         this.random = random;
         plan = round.plan();
-        guard = new PrivacyGuard(round, id, work.assumptions);
+        guard = new PrivacyGuard(round, id);
     }
 
     /** Its own copy of the experiment's model. */

@@ -4,6 +4,7 @@ import grapevine.checkpoint.RunState.PrivacyUse;
 import grapevine.core.GradientPrivacy;
 import grapevine.core.Metric;
 import grapevine.core.Snapshot;
+import grapevine.data.internal.privacy.Exposure;
 import grapevine.graph.Participants;
 import grapevine.privacy.internal.accounting.NoisyAggregation;
 import grapevine.privacy.internal.accounting.RenyiAccountant;
@@ -12,21 +13,28 @@ import grapevine.simulation.internal.RealPeer;
 import grapevine.simulation.internal.SavedRunChecks;
 import grapevine.simulation.internal.plan.MixingSchedule;
 import grapevine.simulation.internal.plan.RunPlan;
+import grapevine.tasks.internal.ModelTask;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** Counts how often each client's data went through a noisy mechanism, also before forks, and measures its epsilon. */
 public final class PrivacyLedger implements Metric {
+    /** As the number that is drawn, it marks the estimates of the preparation, which see all rows. */
+    private static final int ALL = Integer.MAX_VALUE;
+
     private final RunPlan plan;
+    private final double delta;
+    private Exposure exposure;
     private final boolean wholeClients;
     private final double noiseMultiplier;
-    private final int sampled;
+    private final int sampled, fewest;
     private final RenyiAccountant accountant;
     private List<PrivacyUse> uses; // the last is that of this plan
     private RealPeer peer; // null in a simulation
@@ -35,8 +43,15 @@ public final class PrivacyLedger implements Metric {
         this.plan = plan;
         this.wholeClients = wholeClients;
         this.noiseMultiplier = noiseMultiplier;
-        this.sampled = sampled;
-        accountant = new RenyiAccountant(delta);
+        this.sampled = Math.min(sampled, ALL - 1);
+        this.delta = delta;
+        fewest = IntStream.range(0, plan.clients())
+                .map(plan.task()::samples)
+                .min()
+                .orElseThrow();
+        exposure = plan.task() instanceof ModelTask task ? task.exposure() : Exposure.ONE_EXAMPLE;
+        if (exposure.delta() >= delta) unbounded("its data were prepared for a much larger delta; start a new run");
+        accountant = new RenyiAccountant(Math.max(Double.MIN_NORMAL, delta - exposure.delta()));
         restore(List.of());
     }
 
@@ -69,6 +84,28 @@ public final class PrivacyLedger implements Metric {
         peer = real;
     }
 
+    /** From now on, epsilon is infinite. */
+    public synchronized void unbounded(String cause) {
+        if (!exposure.causes().contains(cause)) exposure = exposure.unbounded(cause);
+    }
+
+    /** A sentence on why epsilon is infinite, unless it is finite or the run has no noise. */
+    public Optional<String> why() {
+        return exposure.why();
+    }
+
+    public double delta() {
+        return delta;
+    }
+
+    /** The largest epsilon of any client. */
+    public double worst() {
+        return IntStream.range(0, plan.clients())
+                .mapToDouble(this::epsilon)
+                .max()
+                .orElse(0);
+    }
+
     /** Called once a round has succeeded. If it credits the sampling, a round counts for those who were not drawn, too. */
     public void charge(LocalRound round) {
         long[] times = uses.get(uses.size() - 1).times();
@@ -92,22 +129,41 @@ public final class PrivacyLedger implements Metric {
                 .toArray();
         Map<String, double[]> values = new LinkedHashMap<>();
         values.put("epsilon", epsilon);
-        DoubleStream all = epsilon.length == plan.clients() // attackers have no rows, but data too
-                ? Arrays.stream(epsilon)
-                : IntStream.range(0, plan.clients()).mapToDouble(this::epsilon);
-        values.put("maxEpsilon", new double[] {all.max().orElse(0)});
+        boolean all = epsilon.length == plan.clients(); // attackers have no rows, but data too
+        values.put(
+                "maxEpsilon", new double[] {all ? Arrays.stream(epsilon).max().orElse(0) : worst()});
         return values;
     }
 
     private double epsilon(int client) {
+        if (!exposure.causes().isEmpty()) return Double.POSITIVE_INFINITY;
+        boolean shared =
+                exposure.clients() > 1 && !wholeClients; // then each holder of a row counts as the worst client
         Map<SampledGaussian, Long> own = new LinkedHashMap<>();
         for (PrivacyUse use : uses) {
-            double among = wholeClients ? plan.clients() : plan.task().samples(client);
+            if (use.sampled() == ALL) {
+                own.merge(new SampledGaussian(use.noiseMultiplier(), 1, false), use.times()[client], Long::sum);
+                continue;
+            }
+            double among = wholeClients
+                    ? plan.clients()
+                    : shared ? fewest : plan.task().samples(client);
             double rate = Math.min(1, use.sampled() / among);
             SampledGaussian mechanism = wholeClients
                     ? SampledGaussian.ofClients(use.noiseMultiplier(), rate)
-                    : new SampledGaussian(use.noiseMultiplier(), rate, false);
-            own.merge(mechanism, use.times()[client], Long::sum);
+                    : new SampledGaussian(
+                            use.noiseMultiplier(),
+                            rate,
+                            false,
+                            exposure.examples(),
+                            exposure.changed() - exposure.examples());
+            own.merge(
+                    mechanism,
+                    shared
+                            ? exposure.clients()
+                                    * Arrays.stream(use.times()).max().orElseThrow()
+                            : use.times()[client],
+                    Long::sum);
         }
         return accountant.epsilon(own);
     }
@@ -139,6 +195,12 @@ public final class PrivacyLedger implements Metric {
         for (PrivacyUse use : saved)
             uses.add(new PrivacyUse(
                     use.noiseMultiplier(), use.sampled(), use.times().clone()));
+        if (saved.isEmpty())
+            for (double noise : exposure.estimates())
+                uses.add(new PrivacyUse(
+                        noise,
+                        ALL,
+                        LongStream.generate(() -> 1).limit(plan.clients()).toArray()));
         PrivacyUse last = uses.isEmpty() ? null : uses.get(uses.size() - 1);
         if (last == null || last.noiseMultiplier() != noiseMultiplier || last.sampled() != sampled)
             uses.add(new PrivacyUse(noiseMultiplier, sampled, new long[plan.clients()]));

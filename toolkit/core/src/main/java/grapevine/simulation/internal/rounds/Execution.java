@@ -132,7 +132,9 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
         ClientMemory.lendFrozen(plan.task(), clientMemory::get);
         ArchitectureMark.put(plan.task(), clientMemory, base);
         clientRun = plan.phased()
-                ? Optional.of(new ClientRun(plan, batches, clientMemory, localColumns, type, base))
+                ? Optional.of(new ClientRun(
+                        plan, batches, clientMemory, localColumns, type, base, cause -> ledger.orElseThrow()
+                                .unbounded(cause)))
                 : Optional.empty();
         if (plan.mixing().graphs() instanceof ProtocolRounds protocol) protocol.carry(this);
     }

@@ -7,6 +7,7 @@ import grapevine.data.Source;
 import grapevine.data.TextSource;
 import grapevine.data.Texts;
 import grapevine.data.internal.io.Memory;
+import grapevine.data.internal.privacy.Protection;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -27,7 +28,8 @@ record ByteSource(TextSource texts, int context) implements Source {
     public Dataset load() {
         Texts all = texts.texts();
         String remedy = "choose a shorter context in model(\"transformer(width, layers, heads, context)\")";
-        return Memory.recall(all, List.of(this), () -> new Passages(ByteSource::tokens, context, remedy).of(all));
+        return Memory.recall(all, List.of(this), () -> new Passages(ByteSource::tokens, context, remedy)
+                .of(all, Protection.within(texts).isPresent()));
     }
 
     @Override

@@ -12,7 +12,9 @@ import grapevine.data.Samples;
 import grapevine.data.Source;
 import grapevine.data.TextSource;
 import grapevine.data.Texts;
-import grapevine.data.internal.coupling.Coupling;
+import grapevine.data.internal.privacy.Exposure;
+import grapevine.data.internal.sampling.HoldOut;
+import grapevine.data.internal.tables.Metadata;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -52,12 +54,36 @@ public record Passages(Function<String, long[]> tokenizer, int context, String r
         return (Source) Records.with((Record) data, "source", within(((Derived) data).source(), call, name, passages));
     }
 
-    /** The passages as examples whose features are token numbers. */
-    public Dataset of(Texts texts) {
+    /**
+     * The passages as examples whose features are token numbers.
+     *
+     * @param apart whether each training text is cut by itself, as a private run needs it
+     */
+    public Dataset of(Texts texts, boolean apart) {
         List<String> notes = new ArrayList<>(texts.notes());
-        Samples train = samples(texts.name(), "training", texts.train(), notes);
+        List<List<Passage>> each =
+                apart ? texts.train().stream().map(this::cutApart).toList() : List.of();
+        Samples train = apart
+                ? samples(each.stream().flatMap(List::stream).toList())
+                : samples(texts.name(), "training", texts.train(), notes);
         Samples test = samples(texts.name(), "test", texts.test(), notes);
-        return new Dataset(texts.name(), List.of(context + 1), texts.classes(), train, test)
+        Metadata metadata = !apart
+                ? Metadata.NONE
+                : Metadata.NONE
+                        .with(
+                                "hashes",
+                                new HoldOut(
+                                                train.features(),
+                                                new int[train.size()],
+                                                train.targets(),
+                                                train.subjects(),
+                                                null)
+                                        .hashes())
+                        .with(
+                                "exposure",
+                                Exposure.ONE_EXAMPLE.times(
+                                        each.stream().mapToInt(List::size).max().orElseThrow(), false));
+        return new Dataset(texts.name(), List.of(context + 1), texts.classes(), train, test, metadata)
                 .clients(texts.clients())
                 .notes(notes);
     }
@@ -74,12 +100,16 @@ public record Passages(Function<String, long[]> tokenizer, int context, String r
         if (left > 0)
             notes.add("left out " + left + " of " + (left + (long) passages.size() * context)
                     + " tokens to predict in the " + part + " texts, which fill no last passage");
+        return samples(passages);
+    }
+
+    private static Samples samples(List<Passage> passages) {
         long[] tokens = passages.stream().flatMapToLong(Passage::tokens).toArray();
         float[] features = new float[tokens.length];
         for (int k = 0; k < tokens.length; k++) features[k] = (float) tokens[k];
         Samples samples =
                 new Samples(features, passages.stream().mapToInt(Passage::label).toArray());
-        return byClient.containsKey(-1)
+        return passages.stream().anyMatch(passage -> passage.client() < 0)
                 ? samples
                 : samples.of(passages.stream().mapToInt(Passage::client).toArray());
     }
@@ -112,11 +142,14 @@ public record Passages(Function<String, long[]> tokenizer, int context, String r
         return Math.max(0, tokens.length - 1) % context;
     }
 
-    /** What passages mean for privacy; {@code whose} is a possessive such as "Lora's". */
-    public static List<Coupling> couplings(String whose) {
-        return List.of(new Coupling(
-                Coupling.Kind.WITHIN_CLIENT,
-                whose + " passages, which are cut from joined texts",
-                "protect whole clients with DpFedAvg"));
+    /** The passages of one text, which begins again until its last one is full. */
+    private List<Passage> cutApart(Texts.Example text) {
+        long[] tokens = tokenizer.apply(text.text() + BETWEEN);
+        return IntStream.iterate(0, from -> from < tokens.length, from -> from + context)
+                .mapToObj(from -> new Passage(
+                        IntStream.rangeClosed(from, from + context).mapToLong(k -> tokens[k % tokens.length]),
+                        text.label(),
+                        text.client()))
+                .toList();
     }
 }

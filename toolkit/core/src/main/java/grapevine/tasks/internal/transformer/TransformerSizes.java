@@ -3,7 +3,6 @@ package grapevine.tasks.internal.transformer;
 import static grapevine.core.Records.require;
 
 import grapevine.data.Source;
-import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.tasks.internal.ModelNames;
 import grapevine.tasks.internal.TextEncoder;
 import java.util.Arrays;
@@ -55,10 +54,5 @@ public record TransformerSizes(int width, int layers, int heads, int context) im
                 "model(\"transformer\")",
                 other -> other.getClass().getSimpleName(),
                 texts -> new ByteSource(texts, context));
-    }
-
-    static {
-        DeclaredCouplings.declareEncoder(
-                TransformerSizes.class, Source.class, (sizes, data) -> Passages.couplings("the transformer's"));
     }
 }

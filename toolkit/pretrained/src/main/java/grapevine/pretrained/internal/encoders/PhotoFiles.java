@@ -15,8 +15,8 @@ import grapevine.data.internal.images.ImageEncoding;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.io.Reading;
 import java.io.IOException;
+import java.nio.FloatBuffer;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,14 +28,15 @@ import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * The examples of an image folder as files instead of pixels, since ten thousand photos of 224 x 224 pixels would take 6
- * GB. Each example has one feature, which names its file. Copies of a file share it, and so stay on one side of a split.
+ * GB. The features of an example are the beginning of its file's checksum. Copies of a file share them, and so stay on one side of a split.
  */
 public final class PhotoFiles {
-    private static final float STEP = 0x1p-24f; // between the features of two files, which are exact and below 1
+    private static final int DIGITS = 4, WIDTH = 4; // hexadecimal digits in a feature, and features
+    private static final float STEP = 0x1p-16f; // so that features are exact and below 1
 
-    private final List<Path> files = new ArrayList<>();
-    private final List<String> checksums = new ArrayList<>();
-    private final Map<String, Integer> byChecksum = new HashMap<>();
+    private record Photo(Path file, String checksum) {}
+
+    private final Map<FloatBuffer, Photo> byFeatures = new HashMap<>();
     private final ImageEncoding encoding;
     private final Dataset all;
 
@@ -63,19 +64,20 @@ public final class PhotoFiles {
     }
 
     private float[] numbers(List<Path> images) {
-        float[] numbers = new float[images.size()];
-        for (int k = 0; k < numbers.length; k++) numbers[k] = STEP * number(images.get(k));
+        float[] numbers = new float[images.size() * WIDTH];
+        for (int k = 0; k < images.size(); k++) {
+            String checksum = checksum(images.get(k));
+            for (int c = 0; c < WIDTH; c++)
+                numbers[k * WIDTH + c] = STEP * Integer.parseInt(checksum, c * DIGITS, (c + 1) * DIGITS, 16);
+            byFeatures.putIfAbsent(FloatBuffer.wrap(numbers, k * WIDTH, WIDTH), new Photo(images.get(k), checksum));
+        }
         return numbers;
     }
 
-    private int number(Path image) {
+    private static String checksum(Path image) {
         if (Thread.currentThread().isInterrupted()) throw new CancellationException("interrupted");
         try {
-            return byChecksum.computeIfAbsent(new DigestUtils("SHA-256").digestAsHex(image.toFile()), checksum -> {
-                files.add(image);
-                checksums.add(checksum);
-                return files.size() - 1;
-            });
+            return new DigestUtils("SHA-256").digestAsHex(image.toFile());
         } catch (IOException e) {
             throw Reading.unreadable(image, e);
         }
@@ -95,12 +97,12 @@ public final class PhotoFiles {
 
     /** Some of these examples as the inputs of a model that sees them at this size. */
     public Inputs inputs(Samples examples, int size) {
-        List<Integer> numbers = IntStream.range(0, examples.size())
-                .mapToObj(k -> (int) (examples.features()[k] / STEP))
+        List<Photo> photos = IntStream.range(0, examples.size())
+                .mapToObj(k -> byFeatures.get(FloatBuffer.wrap(examples.features(), k * WIDTH, WIDTH)))
                 .toList();
         return Inputs.files(
-                numbers.stream().map(files::get).toList(),
-                numbers.stream().map(checksums::get).toList(),
+                photos.stream().map(Photo::file).toList(),
+                photos.stream().map(Photo::checksum).toList(),
                 encoding,
                 size);
     }

@@ -1,8 +1,11 @@
 package grapevine.data.internal.tables.loading;
 
 import grapevine.core.Records;
+import grapevine.data.internal.privacy.Exposure;
+import grapevine.data.internal.privacy.RowHashes;
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.ColumnEncoding;
+import grapevine.data.internal.tables.Metadata;
 import grapevine.data.internal.tables.Report;
 import grapevine.data.internal.tables.RowChoices;
 import grapevine.data.internal.tables.SourceInputs;
@@ -17,8 +20,10 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,9 +39,12 @@ final class ExampleRows {
     /** The rows on which the encoding is fitted. */
     int[] trainingRows;
 
-    /** See {@code Metadata}. */
-    List<Integer> cuts = List.of(), origins = List.of();
+    private List<Integer> cuts = List.of(), origins = List.of();
 
+    /** See {@code Metadata}. */
+    Exposure exposure = Exposure.ONE_EXAMPLE;
+
+    private List<Long> hashes = List.of(), groupHashes = List.of(); // of all rows, in a private run
     private final String name;
     /** The user's options, with any column of groups or of the split that the table shows. */
     final TableOptions options;
@@ -104,6 +112,8 @@ final class ExampleRows {
                 free = !ordered && !options.settled().randomTestRows();
         String people = named && free ? GroupColumn.find(tables, columns, options, new Report()) : null;
         validationGroups = people == null ? null : RowKeys.ids(tables, people, new Report());
+        String groups = people != null ? people : choices.groups();
+        if (rules.privacy() != null && groups != null) groupHashes = RowKeys.idHashes(tables, groups);
         time = free && (named ? people == null : isOpen(options)) && options.label() != null
                 ? TimeColumn.find(tables, columns, options.format()).orElse(null)
                 : null;
@@ -173,6 +183,7 @@ final class ExampleRows {
         int[] sites = clients == null
                 ? new int[rows]
                 : Arrays.stream(clients.values).mapToInt(site -> (int) site).toArray();
+        if (rules.privacy() != null) hash(features, label, sites, texts);
         BlockSplit blocks = null;
         if (testsGiven) {
             train = IntStream.range(0, rows).toArray();
@@ -186,6 +197,10 @@ final class ExampleRows {
             blocks = latest(label, sites);
             train = blocks.train;
             test = blocks.test;
+        } else if (rules.privacy() != null && (choices.equals(RowChoices.NONE) || choices.groups() != null)) {
+            List<int[]> parts = RowHashes.split(name, groupHashes.isEmpty() ? hashes : groupHashes, options.seed());
+            test = parts.get(0);
+            train = parts.get(1);
         } else if (choices.equals(RowChoices.NONE)) {
             RowSplit split = new RowSplit(name, features, sites, options.seed());
             List<int[]> parts = rules.split() != null
@@ -203,7 +218,7 @@ final class ExampleRows {
         } else {
             blocks = choices.groups() != null
                     ? BlockSplit.groups(name, choices.groups(), ids.get(0), sites, options.seed(), 1)
-                    : BlockSplit.latest(name, RowKeys.ranks(times, rows), sites);
+                    : BlockSplit.latest(name, untied(RowKeys.ranks(times, rows)), sites);
             train = blocks.train;
             test = blocks.test;
         }
@@ -211,10 +226,48 @@ final class ExampleRows {
         trainingRows = train;
         heldOutRows = test;
         if (choices.hasWindows()) keepWholeWindows(label, sites);
+        if (blocks != null && rules.privacy() != null) exposure = exposure.times(1, true); // the border in time moves
         if (blocks != null) cuts = blocks.cuts(train);
         else if (testsGiven || marked != null) orderForValidation(label, sites);
         if ((blocks != null || marked != null) && label.isWords()) noteUntrainedClasses(label);
         report.requireNoProblems();
+    }
+
+    private void hash(List<TypedColumn> features, TypedColumn label, int[] sites, boolean texts) {
+        long[] all = new long[rows], labels = label.hashes(false);
+        for (TypedColumn column : features) {
+            long[] cells = column.hashes(!texts);
+            Arrays.setAll(all, row -> RowHashes.mix(all[row], cells[row]));
+        }
+        hashes = RowHashes.of(rows, row -> all[row], row -> RowHashes.mix(labels[row], sites[row]));
+        List<Long> groups = groupHashes;
+        groupHashes = IntStream.range(0, groups.size())
+                .mapToObj(row -> Objects.requireNonNullElse(groups.get(row), hashes.get(row)))
+                .toList();
+    }
+
+    /** In a private run, one row must not move all rows of a time across the border, so hashes order these. */
+    private int[] untied(int[] ranks) {
+        if (hashes.isEmpty()) return ranks;
+        return RowKeys.ranks(
+                List.of(
+                        IntStream.of(ranks).asDoubleStream().toArray(),
+                        hashes.stream().mapToDouble(hash -> hash).toArray(),
+                        IntStream.range(0, rows).asDoubleStream().toArray()),
+                rows);
+    }
+
+    /** What is known about the examples beyond their numbers. */
+    Metadata metadata() {
+        UnaryOperator<List<Long>> trained = all ->
+                all.isEmpty() ? all : IntStream.of(train).mapToObj(all::get).toList();
+        boolean windows = choices.hasWindows() && rules.privacy() != null;
+        return Metadata.NONE
+                .with("cuts", cuts)
+                .with("origins", origins)
+                .with("hashes", trained.apply(hashes))
+                .with("groupHashes", trained.apply(groupHashes))
+                .with("exposure", windows ? exposure.times(choices.length() + choices.horizon() + 1, true) : exposure);
     }
 
     /** Where the test rows are given, validation examples still have to be whole groups or the latest rows. */
@@ -268,12 +321,12 @@ final class ExampleRows {
 
     /** The latest rows of each site; those of each class there if the classes took turns, or some came late. */
     private BlockSplit latest(TypedColumn label, int[] sites) {
-        BlockSplit blocks = BlockSplit.latest(name, time.ranks(), sites);
+        BlockSplit blocks = BlockSplit.latest(name, untied(time.ranks()), sites);
         if (!label.isSorted() && isFair(blocks, label)) return blocks;
         Map<List<Integer>, Integer> strata = new HashMap<>();
         return BlockSplit.latest(
                 name,
-                time.ranks(),
+                untied(time.ranks()),
                 IntStream.range(0, rows)
                         .map(row -> strata.computeIfAbsent(
                                 List.of(sites[row], (int) label.values[row]), first -> strata.size()))

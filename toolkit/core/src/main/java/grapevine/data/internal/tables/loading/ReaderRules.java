@@ -1,5 +1,7 @@
 package grapevine.data.internal.tables.loading;
 
+import grapevine.core.Records;
+import grapevine.data.internal.privacy.Protection;
 import grapevine.data.internal.sampling.SplitRule;
 import grapevine.data.internal.tables.SourceInputs;
 import grapevine.data.internal.tables.TableOptions;
@@ -10,8 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 /**
- * How the data of a stored run are read, if the usual reading does not give the examples that it was trained with. Only
- * opening a file makes other rules than {@link #USUAL}.
+ * How data are read for a private run, or for a stored one whose examples the usual reading does not give.
  *
  * @param saved the rows and the encoding to take over; null: they are chosen anew
  * @param split null: the usual draw
@@ -21,6 +22,7 @@ import java.util.stream.LongStream;
  * @param anyOutputs whether a model is accepted whose outputs do not suit the labels
  * @param lenient whether doubtful cells and files are read as they are written, and no column chooses the test rows
  *     unless an option names it
+ * @param privacy null unless a private run reads them
  */
 public record ReaderRules(
         SourceInputs saved,
@@ -29,9 +31,10 @@ public record ReaderRules(
         boolean undeclared,
         boolean totalsByName,
         boolean anyOutputs,
-        boolean lenient) {
+        boolean lenient,
+        Protection privacy) {
     /** Those of a new experiment. */
-    public static final ReaderRules USUAL = new ReaderRules(null, null, null, false, false, false, false);
+    public static final ReaderRules USUAL = new ReaderRules(null, null, null, false, false, false, false, null);
 
     /** Reads a table's file instead of {@link TableReader}. */
     public interface FileReader {
@@ -41,6 +44,11 @@ public record ReaderRules(
     /** These rules, or the usual ones for null. */
     public static ReaderRules orUsual(ReaderRules rules) {
         return rules == null ? USUAL : rules;
+    }
+
+    /** A copy for this private run, or for none. */
+    public ReaderRules withPrivacy(Protection other) {
+        return Records.with(this, "privacy", other);
     }
 
     /** The rows and the encoding to take over. Those of another seed belong to another run. */
@@ -57,6 +65,6 @@ public record ReaderRules(
 
     @Override
     public String toString() {
-        return equals(USUAL) ? "usual" : "those of a stored run";
+        return withPrivacy(null).equals(USUAL) ? "usual" : "those of a stored run";
     }
 }

@@ -1,5 +1,6 @@
 package grapevine.data.internal.tables.loading;
 
+import grapevine.data.internal.privacy.RowHashes;
 import grapevine.data.internal.tables.CellFormat;
 import grapevine.data.internal.tables.KeyColumns;
 import grapevine.data.internal.tables.NumericColumn;
@@ -64,6 +65,14 @@ final class RowKeys {
                 .filter(KeyColumns::isId)
                 .filter(name -> tables.stream().allMatch(table -> table.find(name) >= 0 && !table.stores(name)))
                 .map(name -> hashes(tables, name))
+                .toList();
+    }
+
+    /** A hash of each row's id, the same for all its spellings; null for a row without one. */
+    static List<Long> idHashes(List<TextTable> tables, String column) {
+        return TextTable.samples(tables, column).stream()
+                .flatMap(part -> part.cells().stream())
+                .map(cell -> cell.isEmpty() ? null : RowHashes.of(WordColumn.key(cell)))
                 .toList();
     }
 

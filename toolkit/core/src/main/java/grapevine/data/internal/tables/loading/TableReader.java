@@ -2,6 +2,7 @@ package grapevine.data.internal.tables.loading;
 
 import grapevine.core.Quoted;
 import grapevine.core.Records;
+import grapevine.data.internal.privacy.NoisyStatistics;
 import grapevine.data.internal.tables.Advice;
 import grapevine.data.internal.tables.Category;
 import grapevine.data.internal.tables.Cells;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tech.tablesaw.api.Table;
 
@@ -194,7 +196,8 @@ public final class TableReader {
                 rows.apply(examples.train),
                 test,
                 report.notes(),
-                examples.inputs(schema.label.encoding, null));
+                examples.inputs(schema.label.encoding, null),
+                examples.exposure);
     }
 
     private EncodedTable encode(String name, List<TextTable> tables, TestRows tests) {
@@ -211,10 +214,13 @@ public final class TableReader {
 
         examples.split(schema.features, schema.label, schema.clients, false);
         TypedColumn clients = examples.clients(schema.clients);
-        List<double[]> values =
-                schema.features.stream().map(column -> column.values).toList();
+        NoisyStatistics noisy = rules.privacy() == null ? null : statistics(schema, clients, examples.trainingRows);
         TableEncoding encoding =
-                saved.map(SourceInputs::table).orElseGet(() -> fit(name, tables, schema, clients, examples));
+                saved.map(SourceInputs::table).orElseGet(() -> fit(name, tables, schema, clients, examples, noisy));
+        List<double[]> values = IntStream.range(0, schema.features.size())
+                .mapToObj(
+                        c -> schema.features.get(c).valuesIn(encoding.columns().get(c)))
+                .toList();
         Function<int[], float[]> features = examples.features(
                 some -> encoding.features(values, clients == null ? null : clients.values, some), encoding.rowWidth());
         Function<int[], EncodedTable.Rows> encode = some -> new EncodedTable.Rows(
@@ -231,32 +237,64 @@ public final class TableReader {
                                 : encode.apply(examples.test);
         if (clients != null)
             UntestedSites.note(clients.encoding.words(), test.clients).ifPresent(report::note);
-        Metadata metadata = Metadata.NONE
+        ColumnEncoding label = schema.label.isWords() || saved.isPresent()
+                ? tests.withTestClasses(schema.label.encoding)
+                : Records.with(
+                        schema.label.encoding,
+                        "scaling",
+                        noisy == null
+                                ? Scaling.fit(train.labels)
+                                : Scaling.fit(schema.label.at(examples.trainingRows), noisy));
+        if (noisy != null) examples.exposure = noisy.paidBy(examples.exposure);
+        Metadata metadata = examples.metadata()
                 .with("encoding", encoding)
                 .with("columns", schema.summary)
                 .with("notes", report.notes())
-                .with("cuts", examples.cuts)
-                .with("origins", examples.origins)
                 .with("clients", clients == null ? List.of() : clients.encoding.words());
-        ColumnEncoding label = schema.label.isWords() || saved.isPresent()
-                ? tests.withTestClasses(schema.label.encoding)
-                : Records.with(schema.label.encoding, "scaling", Scaling.fit(train.labels));
         return new EncodedTable(name, label.words(), train, test, metadata, examples.inputs(label, encoding));
     }
 
+    private NoisyStatistics statistics(Schema schema, TypedColumn clients, int[] rows) {
+        int lists = (int) schema.features.stream().filter(TypedColumn::isWords).count();
+        return new NoisyStatistics(
+                rules.privacy(),
+                rows.length,
+                Arrays.stream(ExampleRows.clientsOf(rows, clients))
+                        .mapToInt(client -> (int) client)
+                        .toArray(),
+                (schema.features.size() - lists) * (options.scaleBySite() ? 2 : 1) + (schema.label.isWords() ? 0 : 1),
+                lists);
+    }
+
+    /** The encoding of the training rows; from their {@code noisy} statistics unless these are null. */
     private TableEncoding fit(
-            String name, List<TextTable> tables, Schema schema, TypedColumn clients, ExampleRows examples) {
-        List<ColumnEncoding> fitted = fit(name, schema.features, examples.trainingRows);
+            String name,
+            List<TextTable> tables,
+            Schema schema,
+            TypedColumn clients,
+            ExampleRows examples,
+            NoisyStatistics noisy) {
+        List<ColumnEncoding> fitted = noisy == null
+                ? fit(name, schema.features, examples.trainingRows)
+                : schema.features.stream()
+                        .map(column -> column.encoding.estimated(column.at(examples.trainingRows), noisy))
+                        .toList();
         return TableEncoding.of(
                 schema.label.encoding.name(),
                 fitted,
                 examples.options,
                 dialect.asHint(tables.get(0).names()),
-                options.scaleBySite() ? bySite(name, schema, clients, fitted, examples) : null);
+                options.scaleBySite() ? bySite(name, schema, clients, fitted, examples, noisy) : null,
+                noisy != null);
     }
 
     private SiteScaling bySite(
-            String name, Schema schema, TypedColumn clients, List<ColumnEncoding> fitted, ExampleRows examples) {
+            String name,
+            Schema schema,
+            TypedColumn clients,
+            List<ColumnEncoding> fitted,
+            ExampleRows examples,
+            NoisyStatistics noisy) {
         Records.require(
                 clients != null,
                 "scaleBySite(true) needs a table that names its sites, got " + name + "; call clients(column)");
@@ -265,7 +303,8 @@ public final class TableReader {
                 options.clients() == null,
                 fitted,
                 schema.features.stream().map(column -> column.values).toList(),
-                examples.trainingRows);
+                examples.trainingRows,
+                noisy);
         for (int row : examples.test)
             if (clients.values[row] < 0)
                 throw scaling.refusal(

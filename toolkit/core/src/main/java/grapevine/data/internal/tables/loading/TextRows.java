@@ -1,5 +1,6 @@
 package grapevine.data.internal.tables.loading;
 
+import grapevine.data.internal.privacy.Exposure;
 import grapevine.data.internal.tables.SourceInputs;
 import java.util.List;
 
@@ -20,7 +21,8 @@ public record TextRows(
         List<Row> train,
         List<Row> test,
         List<String> notes,
-        SourceInputs inputs) {
+        SourceInputs inputs,
+        Exposure exposure) {
 
     /** A text with the positions of its class and its client, which is -1 if unknown. */
     public record Row(String text, int label, int client) {}

@@ -1,6 +1,7 @@
 package grapevine.data.internal.tables.loading;
 
 import grapevine.core.Records;
+import grapevine.data.internal.privacy.RowHashes;
 import grapevine.data.internal.tables.CategoryMismatch;
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.ColumnEncoding;
@@ -13,9 +14,7 @@ import grapevine.data.internal.tables.TextColumn;
 import grapevine.data.internal.tables.TextTable;
 import grapevine.data.internal.tables.TypedColumn;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -81,13 +80,13 @@ final class TextSchema {
         return all;
     }
 
-    /** A number for each text, the same for its copies. */
+    /** A number for each text, the same for its copies, which depends on no other text. */
     TypedColumn numbered() {
-        Map<String, Integer> numbers = new HashMap<>();
-        for (String text : texts) numbers.putIfAbsent(text, numbers.size());
         return new TypedColumn(
                 ColumnEncoding.ofFloats(column),
-                texts.stream().mapToDouble(numbers::get).toArray());
+                texts.stream()
+                        .mapToDouble(text -> (double) (RowHashes.of(text) >> 11))
+                        .toArray());
     }
 
     /** Joins three columns; that of the clients is empty if they are unknown. */

@@ -1,0 +1,36 @@
+package grapevine.data.internal.privacy;
+
+import grapevine.core.Records;
+import java.util.Optional;
+
+/**
+ * What a private run asks of the readers of a user's data. They then split by {@link RowHashes}, and take scales and
+ * categories from {@link NoisyStatistics}.
+ *
+ * @param noise the run's noise multiplier
+ * @param drawn the examples of one batch of each client together, or the participants of a round
+ * @param clients their number if whole clients are protected; otherwise 0
+ * @param delta the run's
+ * @param fixed whether it stays when the run's settings change, as it does in a fork
+ */
+public record Protection(double noise, long drawn, int clients, double delta, boolean fixed) {
+    /** The data are read as usual although the run is private. */
+    public static final Protection NONE = new Protection(0, 0, 0, 0, true);
+
+    /** The estimates cost about as much privacy as so many passes over the data. */
+    private static final double EPOCHS = 3;
+
+    /** That of the readers within a source; empty if they read as usual. */
+    public static Optional<Protection> within(Object source) {
+        if (source instanceof Protection found) return Optional.of(found);
+        if (!(source instanceof Record made)) return Optional.empty();
+        return Records.withTransients(made).values().stream()
+                .flatMap(part -> within(part).stream())
+                .findFirst();
+    }
+
+    /** The noise multiplier of one Gaussian mechanism that costs as much as all estimates from so many rows. */
+    double estimateNoise(int rows) {
+        return noise / Math.sqrt(EPOCHS * Math.min(1, (double) drawn / (clients > 0 ? clients : rows)));
+    }
+}
