@@ -76,7 +76,7 @@ public final class NoisyStatistics {
                 .mapToDouble(row -> byClient ? 1.0 / sizes.get(clients[row]) : 1)
                 .toArray();
         questions = 2 * scales + lists;
-        noise = protection.estimateNoise(rows);
+        noise = protection.estimateNoise(rows, questions);
         sharpness = Math.min(SURE, 2 / (noise * Math.sqrt(questions)));
     }
 

@@ -17,8 +17,11 @@ public record Protection(double noise, long drawn, int clients, double delta, bo
     /** The data are read as usual although the run is private. */
     public static final Protection NONE = new Protection(0, 0, 0, 0, true);
 
-    /** The estimates cost about as much privacy as so many passes over the data. */
-    private static final double EPOCHS = 3;
+    /** The estimates are good if their noise is so many times smaller than the number of rows. */
+    private static final double PRECISION = 40;
+
+    /** They cost about as much privacy as one pass over the data, or else up to so many. */
+    private static final double MOST_EPOCHS = 16;
 
     /** That of the readers within a source; empty if they read as usual. */
     public static Optional<Protection> within(Object source) {
@@ -29,8 +32,11 @@ public record Protection(double noise, long drawn, int clients, double delta, bo
                 .findFirst();
     }
 
-    /** The noise multiplier of one Gaussian mechanism that costs as much as all estimates from so many rows. */
-    double estimateNoise(int rows) {
-        return noise / Math.sqrt(EPOCHS * Math.min(1, (double) drawn / (clients > 0 ? clients : rows)));
+    /** The noise multiplier of one Gaussian mechanism that costs as much as so many questions to so many rows. */
+    double estimateNoise(int rows, int questions) {
+        double protectedOnes = clients > 0 ? clients : rows,
+                ofEpoch = noise / Math.sqrt(Math.min(1, drawn / protectedOnes));
+        return Math.min(
+                ofEpoch, Math.max(ofEpoch / Math.sqrt(MOST_EPOCHS), protectedOnes / PRECISION / Math.sqrt(questions)));
     }
 }
