@@ -1,5 +1,6 @@
 package grapevine.core;
 
+import grapevine.base.internal.files.FileAccess;
 import grapevine.base.internal.files.HeldFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -30,10 +31,12 @@ public final class WholeFile {
     }
 
     /**
-     * Writes a file, or the target of a symbolic link, and creates its folder if needed. Only one file is written at a
-     * time, so other temporary files with this process id are left over from earlier writes.
+     * Writes a file, or the target of a symbolic link, and creates its folder if needed. A file that it replaces keeps
+     * its permissions. Only one file is written at a time, so other temporary files with this process id are left over
+     * from earlier writes.
      *
-     * @throws IOException also if another program keeps the file open, as Windows lets it; the file is then unchanged
+     * @throws IOException also if the file is read-only, or if another program keeps it open, as Windows lets it; the
+     *     file is then unchanged
      */
     public static void write(Path path, Content content) throws IOException {
         write(
@@ -52,12 +55,13 @@ public final class WholeFile {
         Path target = end(path.toAbsolutePath()), folder = target.getParent();
         if (folder == null || Files.isDirectory(target)) throw new IOException("it is a folder");
         if (Files.exists(target) && !Files.isRegularFile(target)) throw new IOException("it is no plain file");
+        if (FileAccess.isReadOnly(target)) throw new IOException("it is read-only");
         if (!Files.isDirectory(folder)) Files.createDirectories(folder);
         sweep(folder, target.getFileName().toString());
         String name = target.getFileName() + "." + ProcessHandle.current().pid() + ".";
-        Path beside = Files.createFile(
-                folder.resolve(name + (System.nanoTime() & Long.MAX_VALUE) + ".part")); // with the usual permissions
+        Path beside = folder.resolve(name + (System.nanoTime() & Long.MAX_VALUE) + ".part");
         try {
+            FileAccess.createLike(beside, target);
             content.write(beside);
             try (RandomAccessFile file = new RandomAccessFile(beside.toFile(), "rw")) {
                 file.getFD().sync();

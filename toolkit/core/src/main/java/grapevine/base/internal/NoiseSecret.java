@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.DSYNC;
 
 import grapevine.base.internal.files.CacheFolder;
+import grapevine.base.internal.files.FileAccess;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -13,8 +14,6 @@ import java.nio.channels.ByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
@@ -51,7 +50,7 @@ public final class NoiseSecret {
 
     /** A checksum of a context that only this user can compute, so that nobody can test a guess against it. */
     public static String checksum(String... context) {
-        return HexFormat.of().formatHex(ofUser().hmac("checksum", String.join("\n", context)), 0, 8);
+        return HexFormat.of().formatHex(ofUser().derive(context).hmac("checksum", ""), 0, KEY / 2);
     }
 
     /** A new secret that is kept nowhere. */
@@ -65,6 +64,11 @@ public final class NoiseSecret {
     public static Path file() {
         String named = System.getProperty(PROPERTY, System.getenv().getOrDefault(VARIABLE, ""));
         return named.isBlank() ? CacheFolder.home().resolve(".grapevine").resolve("noise-secret") : Path.of(named);
+    }
+
+    /** Whether the user has a secret; unlike the other calls, this creates none. */
+    public static boolean exists() {
+        return Files.exists(file());
     }
 
     /** The secret in {@link #file}. */
@@ -88,13 +92,8 @@ public final class NoiseSecret {
     /** Processes that race here each append their bytes, and all of them then read the first. */
     private static void create(Path file) throws IOException {
         if (!Files.isDirectory(file.getParent())) Files.createDirectories(file.getParent());
-        FileAttribute<?>[] ownerOnly =
-                file.getFileSystem().supportedFileAttributeViews().contains("posix")
-                        ? new FileAttribute<?>[] {
-                            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
-                        }
-                        : new FileAttribute<?>[0];
-        try (ByteChannel end = Files.newByteChannel(file, Set.of(CREATE, APPEND, DSYNC), ownerOnly)) {
+
+        try (ByteChannel end = Files.newByteChannel(file, Set.of(CREATE, APPEND, DSYNC), FileAccess.ownerOnly(file))) {
             end.write(ByteBuffer.wrap(random().key));
         }
     }

@@ -21,6 +21,8 @@ public record Journal(Path file) {
 
     /** Adds a text without line breaks. */
     public void append(String line) throws IOException {
+        if (FileAccess.isReadOnly(file)) throw new IOException("it is read-only");
+        if (!Files.exists(path())) FileAccess.createLike(path(), file);
         try (OutputStream out = new FileOutputStream(path().toFile(), true)) {
             out.write(("\n" + checksum(line) + line).getBytes(UTF_8));
         }

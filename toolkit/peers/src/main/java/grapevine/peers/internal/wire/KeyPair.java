@@ -1,5 +1,6 @@
 package grapevine.peers.internal.wire;
 
+import grapevine.base.internal.files.FileAccess;
 import static grapevine.core.Records.require;
 
 import grapevine.core.Quoted;
@@ -39,10 +40,7 @@ public final class KeyPair {
         KeyPair keys = generate();
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
-            if (file.getFileSystem().supportedFileAttributeViews().contains("posix"))
-                Files.createFile(
-                        file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            else Files.createFile(file);
+            Files.createFile(file, FileAccess.ownerOnly(file));
             Files.write(file, List.of(PUBLIC + keys.publicKey, SECRET + keys.secretKey));
         } catch (IOException e) {
             throw new UncheckedIOException("a key needs a file that can be written, got " + file + ": " + e, e);
