@@ -174,7 +174,7 @@ final class Cell implements RunQueue.Group<Job> {
                     ? new IllegalArgumentException(name + ": " + refused.getMessage(), refused)
                     : refused;
         }
-        String here = DataIdentity.of(experiment.setup().learning());
+        String here = DataIdentity.of(experiment.setup());
         for (Cell other : published)
             if (!DataIdentity.matches(other.data, here)
                     && source(other.experiment).equals(source(experiment)))
@@ -206,7 +206,11 @@ final class Cell implements RunQueue.Group<Job> {
     private static Object source(Experiment experiment) {
         Learning learning = experiment.setup().learning();
         return learning instanceof FromData from
-                ? List.of(from.data(), from.encoder(), from.partition().checksum())
+                ? List.of(
+                        from.data(),
+                        from.encoder(),
+                        from.partition().checksum(),
+                        experiment.setup().hasSecretNoise())
                 : learning;
     }
 
@@ -466,8 +470,7 @@ final class Cell implements RunQueue.Group<Job> {
         if (dataMissing) return Optional.empty();
         if (data == null)
             try {
-                data = DataFolder.readOnly(
-                        () -> DataIdentity.of(experiment.setup().learning()));
+                data = DataFolder.readOnly(() -> DataIdentity.of(experiment.setup()));
             } catch (IllegalArgumentException | UncheckedIOException missing) {
                 dataMissing = true;
                 notes.add("The runs of your own code in "

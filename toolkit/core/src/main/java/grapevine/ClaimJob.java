@@ -17,6 +17,7 @@ import grapevine.internal.report.Tolerance;
 import grapevine.internal.saving.FirstRounds;
 import grapevine.internal.saving.JobContents;
 import grapevine.internal.saving.RunIdentity;
+import grapevine.internal.saving.RunNoise;
 import grapevine.internal.saving.SavedRuns;
 import grapevine.internal.settings.ClientSample;
 import grapevine.internal.settings.Setup;
@@ -35,7 +36,7 @@ import java.util.function.ToDoubleFunction;
  * @param name that of the contender
  * @param code the call, for people who read the saved runs
  * @param setup the experiment with its hyperparameter, seed and data; null for a trial
- * @param data the checksum of those data if the job was sent; else null
+ * @param data what {@link RunNoise#forJob} says of those data if the job was sent; else null
  * @param trial null for an experiment
  * @param measure null: the last mean of the metric
  */
@@ -88,8 +89,7 @@ record ClaimJob(
         var files = RunIdentity.files(setup, function);
         if (setup == null) return new JobContents(key, files, List.of(this));
         ClaimJob sent = Records.with(this, "setup", setup.with("engine", setup.runsOn()));
-        return new JobContents(
-                key, files, List.of(Records.with(sent, "data", setup.learning().checksum())));
+        return new JobContents(key, files, List.of(Records.with(sent, "data", RunNoise.forJob(setup))));
     }
 
     /** A trial, or a user's function of the finished run, measures nothing before its end. */

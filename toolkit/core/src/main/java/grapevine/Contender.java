@@ -216,9 +216,7 @@ public final class Contender {
 
     /** The {@link DataIdentity} of an experiment's data; empty for a trial. */
     String checksum() {
-        return parts.trial != null
-                ? ""
-                : DataIdentity.of(parts.experiment.setup().learning());
+        return parts.trial != null ? "" : DataIdentity.of(parts.experiment.setup());
     }
 
     /** Identifies a run among saved ones. */
@@ -251,7 +249,7 @@ public final class Contender {
                 + (target ? " by round" : "")
                 + name
                 + (recounted ? " as drawn" : "");
-        return RunIdentity.key(setup, withData ? DataIdentity.of(setup.learning()) : "", rest, function, name);
+        return RunIdentity.key(setup, withData ? DataIdentity.of(setup) : "", rest, function, name);
     }
 
     /** Its name. */

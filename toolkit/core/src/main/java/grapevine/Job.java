@@ -16,6 +16,7 @@ import grapevine.internal.saving.JobParcel;
 import grapevine.internal.saving.PublishedRuns;
 import grapevine.internal.saving.ReuseCheck;
 import grapevine.internal.saving.RunIdentity;
+import grapevine.internal.saving.RunNoise;
 import grapevine.internal.saving.RunQueue;
 import grapevine.internal.saving.SavedRuns;
 import grapevine.internal.settings.DataFiles;
@@ -38,7 +39,7 @@ import java.util.function.Supplier;
  * A run that a {@link Sweep} or a {@link Claim} needs.
  *
  * @param name what it is called where progress is shown
- * @param data the {@link DataIdentity} of the data that the sweep is about
+ * @param data the {@link DataIdentity} of the data that the sweep is about; on a worker, see {@link RunNoise#forJob}
  * @param budget the bytes that all clients together may send
  * @param folder gives its folder for TensorBoard, or null
  * @param targets for which it measures every round until they are reached; its history and its key stay the same
@@ -129,7 +130,7 @@ record Job(
         var first = new FirstRounds.Recorder(experiment.setup());
         List<Measurement> between = List.of();
         var events = new EventWriter(folder.get());
-        try (Run run = Run.of(Experiment.of(experiment.setup()), rounds > 0 || time > 0)) {
+        try (Run run = Run.of(Experiment.of(experiment.setup()), RunNoise.ofJob(data), rounds > 0 || time > 0)) {
             TargetSearch search = run.findingTargets();
             search.watch(targets);
             IntConsumer watched = round -> {
@@ -183,9 +184,9 @@ record Job(
     public JobContents contents() {
         Setup setup = experiment.setup();
         Setup sent = setup.with("engine", setup.runsOn());
-        String checksum = setup.learning().checksum();
-        List<Object> values =
-                Arrays.asList(sent, checksum, rounds, budget, folder.get(), targets.toArray(String[]::new));
+
+        List<Object> values = Arrays.asList(
+                sent, RunNoise.forJob(setup), rounds, budget, folder.get(), targets.toArray(String[]::new));
         // The last values are left out where they are the defaults.
         int needed = !targets.isEmpty() ? 6 : values.get(4) != null ? 5 : budget != UNLIMITED ? 4 : 3;
         return new JobContents(key(), RunIdentity.files(setup, null), values.subList(0, needed));
@@ -211,7 +212,7 @@ record Job(
         Object[] parts = job.unpack();
         if (parts[0] instanceof Portable other) return other;
         String data = (String) parts[1];
-        Setup setup = OldData.find((Setup) parts[0], data);
+        Setup setup = OldData.find((Setup) parts[0], RunNoise.checksumOfJob(data));
         requireData(setup, data);
         long budget = parts.length > 3 ? (Long) parts[3] : UNLIMITED;
         RunFolder folder = parts.length > 4 ? (RunFolder) parts[4] : null;
@@ -221,8 +222,8 @@ record Job(
     }
 
     /** Rejects data that differ from those on the machine that sent a job. */
-    static void requireData(Setup setup, String checksum) {
-        String here = setup.learning().checksum();
+    static void requireData(Setup setup, String data) {
+        String checksum = RunNoise.checksumOfJob(data), here = setup.learning().checksum();
         require(
                 here.equals(checksum),
                 "on(cluster) needs the same data on all machines, got the checksum " + here + " instead of "

@@ -115,7 +115,7 @@ record PublishedRunCheck(String group, Job job, PublishedRuns.Entry entry, Learn
 
     @Override
     public Optional<String> causeOfDifference() {
-        String here = DataIdentity.of(data);
+        String here = DataIdentity.of(job.experiment().setup().with("learning", data));
         return DataIdentity.matches(entry.data(), here)
                 ? Optional.empty()
                 : Optional.of("it was saved with other data, of the checksum " + Quoted.of(entry.data())

@@ -110,10 +110,15 @@ public final class Run implements AutoCloseable, Drawable {
 
     /** Creates a run without starting it. After an unexpected failure, {@link #failed()} returns no older run. */
     static Run of(Experiment experiment, boolean rounds) {
+        return of(experiment, Lineage.NONE, rounds);
+    }
+
+    /** Creates a run whose lineage has no forks, but may name its noise. */
+    static Run of(Experiment experiment, Lineage lineage, boolean rounds) {
         try {
             Setup setup = experiment.setup();
 
-            return new Run(experiment, new Runner(setup, Lineage.NONE, setup.initialModel(), rounds));
+            return new Run(experiment, new Runner(setup, lineage, setup.initialModel(), rounds));
         } catch (IllegalArgumentException refused) {
             throw refused;
         } catch (RuntimeException | Error lost) {

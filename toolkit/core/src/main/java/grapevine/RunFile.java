@@ -16,6 +16,7 @@ import grapevine.internal.saving.EditedCode;
 import grapevine.internal.saving.OwnCode;
 import grapevine.internal.saving.RunIdentity;
 import grapevine.internal.saving.RunInputs;
+import grapevine.internal.saving.RunNoise;
 import grapevine.internal.saving.Saved;
 import grapevine.internal.saving.SettingsJson;
 import grapevine.internal.settings.DataFiles;
@@ -61,6 +62,7 @@ final class RunFile {
         json.addProperty(RunIdentity.REVISION, run.revision);
         json.addProperty(Corrections.WRITER, Corrections.RULES);
         json.asMap().putAll(run.marks.asMap());
+        if (run.lineage.noise() != null) json.addProperty(RunNoise.NAME, run.lineage.noise());
         run.inputs.describe(json);
         if (!run.lineage.isEmpty()) {
             json.add(RunIdentity.FORKS, run.lineage.json());
@@ -85,7 +87,8 @@ final class RunFile {
                 "e -> " + text.calls().map(calls -> "e" + calls).orElseGet(() -> ExperimentText.of(after)),
                 DataFiles.withoutFolders(text.label(), after),
                 () -> before,
-                () -> settings(before, code));
+                () -> settings(before, code),
+                run.lineage.noise());
     }
 
     /**
@@ -116,7 +119,7 @@ final class RunFile {
                 file, () -> Saved.readForks(json.get(RunIdentity.FORKS), json, setup, checkpoint.round(), READER));
         EditedCode code = reading(file, () -> new EditedCode(setup, checkpoint));
         Optional<String> early = code.inFirstRounds(lineage); // before the run takes its own memory
-        Runner run = new Runner(setup, lineage, null, false);
+        Runner run = new Runner(setup, RunNoise.resumed(setup, lineage, json, checkpoint.round()), null, false);
         try {
             if (!lineage.isEmpty())
                 run.loop.forked(lineage::network, json.get(ALGORITHM_START).getAsInt());

@@ -1,6 +1,8 @@
 package grapevine.core;
 
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
@@ -8,11 +10,18 @@ import java.util.random.RandomGenerator;
  * models and the graph as they were, so two runs differ in nothing else.
  *
  * @param seed the experiment's seed
+ * @param secret the streams that do not follow from the seed, by their purpose; each is a function of the path
  */
-public record RandomStreams(long seed) {
+public record RandomStreams(long seed, Map<String, Function<long[], RandomGenerator>> secret) {
+
+    /** Streams that all follow from the seed. */
+    public RandomStreams(long seed) {
+        this(seed, Map.of());
+    }
 
     /** The stream for a purpose, from its beginning. */
     public RandomGenerator of(String purpose, long... path) {
+        if (secret.containsKey(purpose)) return secret.get(purpose).apply(path);
         long mixed = scramble(seed ^ scramble(purpose.hashCode()));
         for (long part : path) mixed = scramble(mixed + 0x9E3779B97F4A7C15L * (part + 1));
         return new SplittableRandom(mixed);

@@ -5,6 +5,7 @@ import grapevine.charts.Live;
 import grapevine.core.NotFinite;
 import grapevine.core.OnUpdates;
 import grapevine.core.Quoted;
+import grapevine.internal.saving.RunNoise;
 import grapevine.internal.settings.Lineage;
 import grapevine.internal.settings.Setup;
 import grapevine.machine.Windows;
@@ -130,7 +131,8 @@ public record Replay(Setup setup, Lineage lineage, int rounds, String data, List
         };
         List<Lineage.Fork> forks = lineage.forks();
         Setup first = forks.isEmpty() ? setup : forks.get(0).before().get();
-        Simulation<?> copy = Lineage.NONE.start(first, first.initialModel(), done > 0);
+        Lineage named = RunNoise.named(setup, lineage);
+        Simulation<?> copy = named.after(0).start(first, first.initialModel(), done > 0);
         boolean references = Stream.concat(Stream.of(setup), lineage.readable()).anyMatch(Replay::measuresUpdates);
         try {
             if (references && !forks.isEmpty()) copy.forkHistory().keepReferences();
@@ -138,7 +140,7 @@ public record Replay(Setup setup, Lineage lineage, int rounds, String data, List
                 if (!advance.to(copy, forks.get(k).round(), progress)) return copy;
                 Setup after = k + 1 < forks.size() ? forks.get(k + 1).before().get() : setup;
                 try (Simulation<?> parent = copy) {
-                    copy = new Lineage(forks.subList(0, k + 1)).start(after, null, false);
+                    copy = named.after(k + 1).start(after, null, false);
                     if (references) copy.forkHistory().keepReferences();
                     copy.continueFrom(parent);
                     copy.markFork(parent);

@@ -23,6 +23,7 @@ import grapevine.internal.report.FinalNumbers;
 import grapevine.internal.saving.Checkpointer;
 import grapevine.internal.saving.OwnCode;
 import grapevine.internal.saving.RunInputs;
+import grapevine.internal.saving.RunNoise;
 import grapevine.internal.settings.ClientSample;
 import grapevine.internal.settings.ForkRules;
 import grapevine.internal.settings.FromData;
@@ -88,13 +89,14 @@ public final class Runner implements AutoCloseable {
      * @param initialModel null: the task's own start, which also serves a run that is about to be restored
      * @param rounds whether it is about to do rounds, for which it then needs the memory
      */
-    public Runner(Setup setup, Lineage lineage, float[] initialModel, boolean rounds) {
+    public Runner(Setup setup, Lineage earlier, float[] initialModel, boolean rounds) {
         this.setup = setup;
-        this.lineage = lineage;
+
         int clients = setup.topology().clients();
         if (clients > MANY) System.out.printf(Locale.ROOT, "Preparing %,d clients%n", clients);
         data = setup.learning().checksum();
         failedTraining = setup.failedTraining(setup.seed());
+        lineage = RunNoise.named(setup, earlier);
         loop = lineage.start(setup, initialModel, rounds);
         targets = new TargetSearch(setup, null);
         findsTargets = TargetSearch.mayMeasure(setup);

@@ -1,10 +1,12 @@
 package grapevine.internal.saving;
 
+import grapevine.base.internal.NoiseSecret;
 import grapevine.core.Records;
 import grapevine.data.internal.tables.Metadata;
 import grapevine.internal.settings.DataFiles;
 import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Learning;
+import grapevine.internal.settings.Setup;
 import java.util.List;
 import java.util.Map;
 import org.apache.commons.codec.digest.DigestUtils;
@@ -14,7 +16,7 @@ import org.apache.commons.codec.digest.DigestUtils;
  * have the same checksum, for example, since they are standardised. The settings of a shipped source say all that.
  */
 public final class DataIdentity {
-    private static final String PLUS = "+";
+    private static final String PLUS = "+", KEYED = "private-";
     private static final int DIGITS = 8;
 
     /** The metadata that only describe the examples, or that the checksum covers. */
@@ -23,9 +25,18 @@ public final class DataIdentity {
 
     private DataIdentity() {}
 
-    /** It loads the data. */
-    public static String of(Learning learning) {
-        return of(learning, learning.checksum());
+    /**
+     * It loads the data. Under secret noise the identity is keyed, since whoever knows all other rows could test
+     * guesses of the last against a plain one. So the runs of another secret count as runs on other data.
+     */
+    public static String of(Setup setup) {
+        String plain = of(setup.learning(), setup.learning().checksum());
+        return setup.hasSecretNoise() ? KEYED + NoiseSecret.checksum("data", plain) : plain;
+    }
+
+    /** Whether an identity depends on the user's secret. */
+    public static boolean isKeyed(String identity) {
+        return identity.startsWith(KEYED);
     }
 
     /** The identity of data whose checksum is known. */

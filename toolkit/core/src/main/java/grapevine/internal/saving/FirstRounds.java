@@ -93,7 +93,8 @@ public record FirstRounds(int round, Map<String, Double> numbers, String machine
     /** Computes them again from the start of an experiment, within its rounds and bytes; see {@link #difference}. */
     public Optional<String> differenceFromStart(Setup setup, int rounds, long bytes) {
         Setup unsaved = setup.unsaved();
-        try (Simulation<?> copy = Lineage.NONE.start(unsaved, unsaved.initialModel(), round > 0)) {
+        try (Simulation<?> copy =
+                RunNoise.named(unsaved, Lineage.NONE).start(unsaved, unsaved.initialModel(), round > 0)) {
             return differenceAfter(copy, setup, () -> copy.run(Math.min(round, rounds), bytes, done -> {}));
         }
     }

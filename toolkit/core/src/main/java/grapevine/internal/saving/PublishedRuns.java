@@ -390,7 +390,9 @@ public final class PublishedRuns {
                         .collect(Collectors.joining(" and ", "delete ", ""));
         return new IllegalArgumentException(
                 call + " needs the data that " + Quoted.of(name) + " was saved with, checksum "
-                        + Quoted.of(saved) + ", got other data, checksum " + here + "; restore them, or " + remedy
+                        + Quoted.of(saved) + ", got other data"
+                        + (DataIdentity.isKeyed(here) ? " or another secret of the noise" : "") + ", checksum " + here
+                        + "; restore them, or " + remedy
                         + " to compute all runs on your data");
     }
 

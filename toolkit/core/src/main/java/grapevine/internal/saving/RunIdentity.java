@@ -46,8 +46,10 @@ public record RunIdentity(String settings, String code, String data, int revisio
     /** Of the experiment as a saved run holds it. */
     static RunIdentity of(JsonObject saved) {
         boolean ownCode = saved.has(CODE);
-        StringBuilder settings =
-                new StringBuilder().append(Saved.numbers(saved, ownCode)).append(Migrations.begunInFormat3(saved));
+        StringBuilder settings = new StringBuilder()
+                .append(Saved.numbers(saved, ownCode))
+                .append(Migrations.begunInFormat3(saved))
+                .append(text(saved, RunNoise.NAME));
         if (saved.has(FORKS))
             for (JsonElement fork : saved.getAsJsonArray(FORKS))
                 settings.append(fork.getAsJsonObject().get("round"))
@@ -81,8 +83,7 @@ public record RunIdentity(String settings, String code, String data, int revisio
         Fingerprint fingerprint = code.fingerprint();
         if (fingerprint.hash() == null) return StoredKey.unidentified(fingerprint.obstacle(), code.pieces());
         JsonObject json = Saved.asInFiles(setup);
-        String contents =
-                data.isEmpty() && DataIdentity.inMemory(setup.learning()) ? DataIdentity.of(setup.learning()) : data;
+        String contents = data.isEmpty() && DataIdentity.inMemory(setup.learning()) ? DataIdentity.of(setup) : data;
         String withoutNames = Saved.numbers(json, false).toString();
         String settings = code.parts().isEmpty()
                 ? withoutNames

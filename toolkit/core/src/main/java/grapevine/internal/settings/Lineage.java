@@ -20,10 +20,14 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The forks that led to a run, the oldest first. Saved runs and pictures hold them as JSON. */
+/**
+ * The forks that led to a run, the oldest first. Saved runs and pictures hold them as JSON.
+ *
+ * @param noise names the secret noise of the rounds after them; null: all follows from the seed
+ */
 @Persistent(value = "saved runs and pictures", name = "grapevine.Lineage")
-public record Lineage(List<Fork> forks) {
-    public static final Lineage NONE = new Lineage(List.of());
+public record Lineage(List<Fork> forks, String noise) {
+    public static final Lineage NONE = new Lineage(List.of(), null);
 
     /**
      * A change of the experiment.
@@ -33,8 +37,21 @@ public record Lineage(List<Fork> forks) {
      * @param label the change in charts; empty if only measurements changed
      * @param before the settings until then; throws if they were saved with code that is not there
      * @param saved the same for files
+     * @param noise names the secret noise until then; null: there was none
      */
-    public record Fork(int round, String code, String label, Supplier<Setup> before, Supplier<JsonObject> saved) {}
+    public record Fork(
+            int round, String code, String label, Supplier<Setup> before, Supplier<JsonObject> saved, String noise) {}
+
+    public Lineage withNoise(String name) {
+        return new Lineage(forks, name);
+    }
+
+    /** The lineage of the rounds after so many of these forks. */
+    public Lineage after(int count) {
+        return count == forks.size()
+                ? this
+                : new Lineage(forks.subList(0, count), forks.get(count).noise());
+    }
 
     public boolean isEmpty() {
         return forks.isEmpty();
@@ -47,7 +64,7 @@ public record Lineage(List<Fork> forks) {
 
     /** These forks and one more. */
     public Lineage then(Fork fork) {
-        return new Lineage(Stream.concat(forks.stream(), Stream.of(fork)).toList());
+        return new Lineage(Stream.concat(forks.stream(), Stream.of(fork)).toList(), null);
     }
 
     /**
@@ -58,7 +75,7 @@ public record Lineage(List<Fork> forks) {
      * @param rounds whether it is about to do rounds, for which it then needs the memory
      */
     public Simulation<?> start(Setup setup, float[] initialModel, boolean rounds) {
-        Plan plan = setup.plan();
+        Plan plan = noise == null ? setup.plan() : setup.plan(setup.streams(noise));
         if (!isEmpty()) plan = Records.with(plan, "subject", Records.with(plan.subject(), "changes", changes()));
         Simulation<?> loop = rounds ? Simulation.forRounds(plan, initialModel) : Simulation.of(plan, initialModel);
         loop.forked(this::network, 0);
@@ -148,6 +165,7 @@ public record Lineage(List<Fork> forks) {
             json.addProperty("code", fork.code());
             json.addProperty("label", fork.label());
             json.add("before", fork.saved().get());
+            if (fork.noise() != null) json.addProperty("noise", fork.noise());
             all.add(json);
         }
         return all;
@@ -175,9 +193,10 @@ public record Lineage(List<Fork> forks) {
                     fork.get("code").getAsString(),
                     fork.get("label").getAsString(),
                     once(() -> reader.apply(before)),
-                    () -> before));
+                    () -> before,
+                    fork.has("noise") ? fork.get("noise").getAsString() : null));
         }
-        return new Lineage(List.copyOf(forks));
+        return new Lineage(List.copyOf(forks), null);
     }
 
     private static Supplier<Setup> once(Supplier<Setup> read) {

@@ -3,6 +3,7 @@ package grapevine.internal.settings;
 import static grapevine.core.Records.require;
 
 import grapevine.algorithms.GossipSgd;
+import grapevine.base.internal.NoiseSecret;
 import grapevine.base.internal.stored.Persistent;
 import grapevine.channel.Availability;
 import grapevine.channel.Channel;
@@ -40,11 +41,13 @@ import grapevine.graph.Weights;
 import grapevine.internal.Arguments;
 import grapevine.internal.code.Text;
 import grapevine.internal.report.FailedTraining;
+import grapevine.internal.sources.PublicSources;
 import grapevine.metrics.ClientScores;
 import grapevine.metrics.ConsensusDistance;
 import grapevine.metrics.ConsensusError;
 import grapevine.metrics.MeanModelScores;
 import grapevine.metrics.SynchronisationIndex;
+import grapevine.privacy.internal.accounting.NoisyAggregation;
 import grapevine.simulation.Attackers;
 import grapevine.simulation.Mixing;
 import grapevine.simulation.NetworkSettings;
@@ -61,10 +64,14 @@ import grapevine.tasks.Agreement;
 import grapevine.tasks.internal.ModelTask;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /**
@@ -98,6 +105,10 @@ public record Setup(
         Saving checkpointEvery) {
 
     static final Set<String> GROUPS = Set.of("learning", "training", "observation");
+
+    /** The purposes of the streams that privacy rests on: the sample, and the noise. */
+    private static final List<String> CLIENT_SECRETS = List.of("Poisson batches", "gradient noise"),
+            SERVER_SECRETS = List.of("graph", "consensus");
 
     public static final int LOOK_AHEAD = 10; // rounds whose weights the algorithm checks in advance
     private static final String INSTEAD_OF_MATRIX = ", got mixing(matrix); call mixing(new MetropolisWeights())";
@@ -335,6 +346,22 @@ public record Setup(
         return new RandomStreams(seed);
     }
 
+    /** Whether it promises privacy on data that are not public, so that its noise may not follow from the seed. */
+    public boolean hasSecretNoise() {
+        return ForkRules.privacy(this).contains(true)
+                && learning instanceof FromData from
+                && !PublicSources.isPublic(from.data());
+    }
+
+    /** The streams of a run whose secret noise has this name. */
+    RandomStreams streams(String noise) {
+        NoiseSecret key = NoiseSecret.ofUser().derive("run", noise);
+        Map<String, Function<long[], RandomGenerator>> secret = new HashMap<>();
+        for (String purpose : algorithm instanceof NoisyAggregation ? SERVER_SECRETS : CLIENT_SECRETS)
+            secret.put(purpose, path -> key.derive(purpose + Arrays.toString(path)).stream());
+        return new RandomStreams(seed, secret);
+    }
+
     /** Rejects incompatible settings before anything is computed. */
     public void check() {
         learning.check(topology.clients(), runsOn());
@@ -564,6 +591,11 @@ public record Setup(
 
     /** Splits the data, computes the weights and builds the model. */
     public Plan plan() {
+        return plan(streams());
+    }
+
+    /** The plan of a run that draws from these streams. */
+    Plan plan(RandomStreams ofRun) {
         check(); // before native memory is allocated
         Setup matched = matched();
         List<Metric> metrics = new ArrayList<>(mixedArchitectures() ? List.of(new ClientScores()) : STANDARD_METRICS);
@@ -587,7 +619,7 @@ public record Setup(
                     attackers(),
                     centralized ? pooled() : training,
                     Records.with(observation, "metric", metrics),
-                    streams(),
+                    ofRun,
                     runsOn(),
                     subject(task));
         } catch (RuntimeException refused) {

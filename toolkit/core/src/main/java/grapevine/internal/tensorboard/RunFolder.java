@@ -78,7 +78,13 @@ public record RunFolder(Path path, Map<String, Object> factors) {
         }
         String forks = lineage.isEmpty() ? "" : lineage.code("", lineage.lastRound());
         String end = lineage.isEmpty() ? "" : ",fork=" + lineage.lastRound();
-        return of(root, label == null ? words : List.of(label), end, factors, setup, data + forks);
+        return of(
+                root,
+                label == null ? words : List.of(label),
+                end,
+                factors,
+                setup,
+                data + forks + Objects.toString(lineage.noise(), ""));
     }
 
     /**

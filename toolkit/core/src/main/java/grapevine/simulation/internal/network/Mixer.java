@@ -10,6 +10,7 @@ import grapevine.core.Consensus;
 import grapevine.core.MessageKind;
 import grapevine.core.Messages.Message;
 import grapevine.core.Promise;
+import grapevine.core.internal.DrawsNoise;
 import grapevine.machine.internal.fusion.Fusion;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.links.DamagedMessages;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 
 /** Merges the {@link DenseRows} that have arrived with each client's own, as {@link MessageRules} decides. */
 public final class Mixer {
@@ -151,9 +153,12 @@ public final class Mixer {
 
     private Consensus seeded() {
         long[] path = payload.way().arriving.orElseThrow().path();
-        return rules.how()
-                .orElseThrow()
-                .seeded(plan.streams().of("consensus", path).nextLong());
+        Consensus how = rules.how().orElseThrow();
+        Supplier<RandomGenerator> stream = () -> plan.streams().of("consensus", path);
+        boolean secret = plan.streams().secret().containsKey("consensus");
+        return secret && how instanceof DrawsNoise noisy
+                ? noisy.drawingFrom(stream)
+                : how.seeded(stream.get().nextLong());
     }
 
     /**

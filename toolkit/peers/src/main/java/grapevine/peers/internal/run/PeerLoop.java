@@ -1,5 +1,6 @@
 package grapevine.peers.internal.run;
 
+import grapevine.base.internal.NoiseSecret;
 import static grapevine.core.Records.require;
 
 import ai.djl.ndarray.NDList;
@@ -62,7 +63,7 @@ public final class PeerLoop implements RealPeer, AutoCloseable {
     private final SiteLedger ledger;
     private final Participation participation;
     private final Tally tally = new Tally();
-    private final RandomGenerator secret = new SecretRandom();
+    private final RandomGenerator secret = NoiseSecret.random().stream();
     private List<Outbox.Message> savedOutbox = List.of();
     private long gradientsInCheckpoint;
     private boolean splitByPosition;
