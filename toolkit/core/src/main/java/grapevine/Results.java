@@ -24,6 +24,7 @@ import grapevine.internal.report.Goal;
 import grapevine.internal.saving.PublishedRuns;
 import grapevine.internal.saving.ReuseCheck;
 import grapevine.internal.sweeps.Pivot;
+import grapevine.internal.sweeps.PrivacyCost;
 import grapevine.internal.sweeps.SeedRuns;
 import grapevine.internal.sweeps.SweepCharts;
 import grapevine.internal.sweeps.SweepTables;
@@ -195,6 +196,9 @@ public final class Results implements Drawable {
         String limits = limits(List.of(cell), metric);
         if (!limits.isEmpty() && notes.add(metric + limits))
             UserNotes.print(metric + " is approximate: " + limits + ".");
+        String privacy =
+                PrivacyCost.isEpsilon(metric) ? privacy(List.of(cell), metric).strip() : "";
+        if (!privacy.isEmpty() && notes.add(privacy)) UserNotes.print(privacy);
         return cell;
     }
 
@@ -204,7 +208,24 @@ public final class Results implements Drawable {
         String limits = limits(pivot.cells(), metric);
         return shown
                 + (limits.isEmpty() ? "" : " (" + limits + ")")
-                + (tunedBy().isEmpty() ? "" : ", tuned by " + String.join(" or ", tunedBy()) + coarseTuning());
+                + (tunedBy().isEmpty() ? "" : ", tuned by " + String.join(" or ", tunedBy()) + coarseTuning())
+                + privacy(pivot.cells(), metric).replaceFirst("^ ", ". ");
+    }
+
+    /** What the tuning of private runs has cost, and why a shown epsilon is infinite. Each sentence follows a space. */
+    private String privacy(List<SeedRuns> cells, String metric) {
+        List<Results> elsewhere = sweep.parts.tuned();
+        return PrivacyCost.words(
+                cells,
+                cell -> Stream.concat(
+                                Stream.of(cell.tuning),
+                                elsewhere.stream()
+                                        .filter(other -> !Double.isNaN(other.rateOrNone(cell.levels)))
+                                        .flatMap(other -> other.pivot.cells().stream())
+                                        .filter(one -> cell.levels.entrySet().containsAll(one.levels.entrySet()))
+                                        .map(one -> one.tuning))
+                        .toList(),
+                metric);
     }
 
     /** Says in brackets if the sweep was tuned by coarse costs of a target. */
@@ -525,7 +546,8 @@ public final class Results implements Drawable {
                         : " Tuned by "
                                 + String.join(
                                         " or ",
-                                        tunedBy().stream().map(Quantity::words).toList()) + coarseTuning() + ".");
+                                        tunedBy().stream().map(Quantity::words).toList()) + coarseTuning() + ".")
+                + privacy(pivot.cells(), metric);
     }
 
     /**
@@ -549,7 +571,7 @@ public final class Results implements Drawable {
         if (!sweep.parts.budgets().isEmpty())
             text += "\n\nRuns end earlier rather than send more than these bytes: " + sweep.parts.budgets() + ".";
         if (histories().anyMatch(history -> history.metrics().contains("maxEpsilon")))
-            text += "\n\nEach run's epsilon covers that run alone, and not the tuning or the other runs.";
+            text += "\n\nEach run's epsilon covers that run alone." + privacy(pivot.cells(), "epsilon");
         if (all().stream()
                 .flatMap(cell -> cell.scores.curves.values().stream())
                 .map(History::last)

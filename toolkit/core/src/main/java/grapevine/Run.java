@@ -51,6 +51,7 @@ import grapevine.machine.internal.gpu.Devices;
 import grapevine.metrics.ClassificationReport;
 import grapevine.privacy.CuriousClient;
 import grapevine.simulation.Simulation;
+import grapevine.simulation.internal.local.PrivacyLedger;
 import grapevine.tasks.internal.ModelTask;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -110,10 +111,15 @@ public final class Run implements AutoCloseable, Drawable {
 
     /** Creates a run without starting it. After an unexpected failure, {@link #failed()} returns no older run. */
     static Run of(Experiment experiment, boolean rounds) {
+        return of(experiment, Lineage.NONE, rounds);
+    }
+
+    /** Creates a run whose lineage has no forks, but may name its noise. */
+    static Run of(Experiment experiment, Lineage lineage, boolean rounds) {
         try {
             Setup setup = experiment.setup();
 
-            return new Run(experiment, new Runner(setup, Lineage.NONE, setup.initialModel(), rounds));
+            return new Run(experiment, new Runner(setup, lineage, setup.initialModel(), rounds));
         } catch (IllegalArgumentException refused) {
             throw refused;
         } catch (RuntimeException | Error lost) {
@@ -489,7 +495,7 @@ public final class Run implements AutoCloseable, Drawable {
     }
 
     /**
-     * The current mean of a metric over the clients that count, on the whole test set; {@code history().metrics()} lists
+     * The current mean of a metric over the clients that count, on the whole test set, or the largest {@code epsilon}; {@code history().metrics()} lists
      * the names. It also takes {@code accuracy_min}, {@code spectralGap} or {@code "rounds until accuracy >= 0.8"},
      * for which the run is repeated up to that round unless the experiment has {@code evaluateEvery}.
      */
@@ -569,7 +575,15 @@ public final class Run implements AutoCloseable, Drawable {
      * trajectories} need a run without attackers.
      */
     public synchronized Table clients() {
-        return ClientTable.of(experiment.setup(), loop);
+        return explained(ClientTable.of(experiment.setup(), loop));
+    }
+
+    /** A table whose title says why its epsilon is infinite, if it is. */
+    private Table explained(Table table) {
+        return loop.privacy()
+                .flatMap(PrivacyLedger::why)
+                .map(why -> table.setName(table.name() + ". " + why))
+                .orElse(table);
     }
 
     /**
@@ -759,8 +773,8 @@ public final class Run implements AutoCloseable, Drawable {
 
     /** One row per measurement: the mean over clients, and the lowest and highest values. */
     public Table table() {
-        return RunTables.measurements(List.of(new RunTables.Measured("", history(), runner.setup)))
-                .removeColumns("run");
+        return explained(RunTables.measurements(List.of(new RunTables.Measured("", history(), runner.setup)))
+                .removeColumns("run"));
     }
 
     /**

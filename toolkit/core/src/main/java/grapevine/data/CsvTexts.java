@@ -3,8 +3,8 @@ package grapevine.data;
 import static grapevine.core.Records.require;
 
 import grapevine.core.Quoted;
+import grapevine.core.internal.gradients.Exposure;
 import grapevine.data.internal.io.Memory;
-import grapevine.data.internal.privacy.Exposure;
 import grapevine.data.internal.privacy.RowWise;
 import grapevine.data.internal.tables.SourceInputs;
 import grapevine.data.internal.tables.loading.TextRows;

@@ -3,12 +3,12 @@ package grapevine.data;
 import static grapevine.core.Records.require;
 
 import grapevine.core.Quoted;
+import grapevine.core.internal.gradients.Exposure;
 import grapevine.data.internal.formats.FileTree;
 import grapevine.data.internal.formats.RawExamples;
 import grapevine.data.internal.labels.LabelRows;
 import grapevine.data.internal.labels.LabelSpace;
 import grapevine.data.internal.labels.LabelSpace.Kind;
-import grapevine.data.internal.privacy.Exposure;
 import grapevine.data.internal.privacy.NoisyStatistics;
 import grapevine.data.internal.privacy.RowHashes;
 import grapevine.data.internal.sampling.HashedExamples;

@@ -378,15 +378,14 @@ public final class TrainedModel {
     }
 
     /**
-     * The epsilon that a real site had spent on its own examples when it made this model; infinite without noise. Other
-     * sites have their own. For peers on one machine, it is the largest of theirs. {@link #toString} gives its delta, and
-     * what it does not cover.
+     * The epsilon of the private run that made this model; infinite without noise. It is the largest of all clients, or a real
+     * site's own. {@link #toString} gives its delta, and why it is infinite or what it does not cover.
      *
-     * <p>It does not cover the encoding of the inputs, which comes from the plan's sample, and {@code startFrom} does
-     * not pass it on. In the file's entry {@code privacy}, {@code epsilon} is a text, {@code notCovered} has a sentence
-     * for each gap, and {@code allPeers} is true for the mean model of {@code onThisMachine}.
+     * <p>For a real site, it does not cover the encoding of the inputs, which comes from the plan's sample. In the file's
+     * entry {@code privacy}, {@code epsilon} is a text, {@code notCovered} has a sentence for each gap, and {@code allPeers}
+     * is false for a site's own epsilon.
      *
-     * @return empty without privacy, and for a simulation, whose noise follows from its seed
+     * @return empty without privacy, and for a simulation on built-in data, whose noise follows from its seed
      */
     public OptionalDouble epsilon() {
         var privacy = predictor.description().privacy();

@@ -19,12 +19,11 @@ import java.util.Map;
  *
  * <pre>{@code Experiment.ring(8).trainWith(new DpSgd(1, 1.1)).run(100).chart("accuracy", "epsilon")}</pre>
  *
- * <p>Each call for gradients draws a new batch and new noise, and counts towards the client's {@code epsilon}; {@code
- * maxEpsilon} is the largest of these. They hold for adding or removing one example; changing one is both.
- * A run warns of the steps, such as a test split, through which a row of your file can change several examples.
- * Algorithms, models and options that
- * read the data in another way are refused. In a simulation the noise follows from the seed, so it protects nothing from
- * those who know the seed. {@code docs/how-to/privacy.md} says what else is not covered.
+ * <p>Each call for gradients draws a new batch and new noise, and counts towards the client's epsilon. The metric {@code
+ * epsilon} is the largest of these. It holds for adding or removing one row of your data; changing one is both. Your data
+ * are split and dealt row by row, their scales and categories are estimated with noise that epsilon counts, and all noise
+ * comes from a secret of yours. Algorithms, models and options that read the data in another way are refused, or make
+ * epsilon infinite. {@code docs/how-to/privacy.md} has the details.
  *
  * <p>Abadi et al., <a href="https://arxiv.org/abs/1607.00133">Deep Learning with Differential Privacy</a>, CCS 2016,
  * Algorithm 1, with the Rényi accountant of Mironov, Talwar, Zhang, <a href="https://arxiv.org/abs/1908.10530">2019</a>.
@@ -52,7 +51,7 @@ public record DpSgd(double clip, double noiseMultiplier, double delta) implement
     }
 
     /**
-     * The epsilon that a client will have.
+     * The epsilon that the gradients of a client will cost. Estimating the scales of your own table adds to it.
      *
      * @param samplingRate q in (1)
      * @param gradients that it takes: rounds times local steps for most algorithms

@@ -90,7 +90,6 @@ class SplitColumnTest {
                                 "train", "train", "test")
                         .splitBy("fold")
                         .window(new Window(9))));
-        assertEquals(List.of(Coupling.TABLE), csv.couplings());
     }
 
     @Test

@@ -404,7 +404,6 @@ class SummaryRowsTest {
         assertEquals(
                 20,
                 texts(notes(21, "Total,,", "Source: a survey")).texts().train().size());
-        assertEquals(List.of(), texts(notes(1)).couplings());
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The recorded numbers come from {@code src/test/python/dp_reference.py}. */
 class AccountantTest {
@@ -34,6 +35,15 @@ class AccountantTest {
     @Test
     void oneGaussianMechanismHasTheEpsilonFoundByHand() {
         assertEquals(4.7285, new DpSgd(1, 1).epsilon(1, 1), 1e-4);
+    }
+
+    /** The numbers are SciPy's, from the densities of the two mixtures on a grid of the step 0.05. */
+    @ParameterizedTest
+    @CsvSource({"2, 0.05, 3, 0, 100, 4.15843", "8, 0.02, 5, 5, 200, 1.47731", "1.5, 0.1, 1, 1, 50, 4.54547"})
+    void epsilonOfSeveralRecordsIsThatOfTheirMixtures(
+            double noise, double rate, int added, int removed, long steps, double expected) {
+        SampledGaussian mechanism = new SampledGaussian(noise, rate, false, added, removed);
+        assertEquals(expected, new RenyiAccountant(1e-5).epsilon(Map.of(mechanism, steps)), 1e-4 * expected);
     }
 
     @Test

@@ -11,6 +11,8 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,8 @@ public final class Tuning {
     private final List<Map<String, Level>> variants;
     private final List<Map<Double, Double>> scores; // of each variant, by rate; higher is better
     private Optional<Goal> goal = Optional.empty();
+
+    private final Map<Candidate, Double> epsilons = new HashMap<>(); // of those that are private and have ended
 
     /** The most rounds between two measurements on its runs' way to a target; 1 if their scores are exact. */
     public int interval = 1;
@@ -58,6 +62,14 @@ public final class Tuning {
 
     public int done() {
         return scores.stream().mapToInt(Map::size).sum();
+    }
+
+    /** The sum of the epsilons of its runs. One that is unknown, as after a divergence, counts as the largest, or as this one. */
+    public double epsilon(double usual) {
+        DoubleSummaryStatistics known =
+                epsilons.values().stream().mapToDouble(each -> each).summaryStatistics();
+        int unknown = done() - epsilons.size();
+        return known.getSum() + (unknown <= 0 ? 0 : unknown * Math.max(usual, known.getMax()));
     }
 
     /** What to score now, also beyond the grid or not; these do not depend on each other. */
@@ -89,6 +101,7 @@ public final class Tuning {
     public void score(Candidate one, History run, Goal by) {
         goal = Optional.of(by);
         run.require(by.metric());
+        if (run.metrics().contains("maxEpsilon")) epsilons.put(one, run.last().mean("maxEpsilon"));
         double value = run.last().mean(by.metric());
         Optional<TargetCost> missed = TargetCost.of(by.metric()).filter(target -> Double.isInfinite(value));
         score(

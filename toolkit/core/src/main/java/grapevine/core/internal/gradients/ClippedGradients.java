@@ -17,4 +17,7 @@ public interface ClippedGradients {
 
     /** The number of examples that a client draws from. At a real site, the task's {@code samples} is the plan's number. */
     int realSamples(int client);
+
+    /** How far a row of the data reaches. */
+    Exposure exposure();
 }

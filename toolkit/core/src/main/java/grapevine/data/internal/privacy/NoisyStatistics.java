@@ -1,6 +1,7 @@
 package grapevine.data.internal.privacy;
 
 import grapevine.base.internal.NoiseSecret;
+import grapevine.core.internal.gradients.Exposure;
 import it.unimi.dsi.fastutil.ints.IntArrays;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -4,7 +4,8 @@ import grapevine.checkpoint.RunState.PrivacyUse;
 import grapevine.core.GradientPrivacy;
 import grapevine.core.Metric;
 import grapevine.core.Snapshot;
-import grapevine.data.internal.privacy.Exposure;
+import grapevine.core.internal.gradients.ClippedGradients;
+import grapevine.core.internal.gradients.Exposure;
 import grapevine.graph.Participants;
 import grapevine.privacy.internal.accounting.NoisyAggregation;
 import grapevine.privacy.internal.accounting.RenyiAccountant;
@@ -13,7 +14,6 @@ import grapevine.simulation.internal.RealPeer;
 import grapevine.simulation.internal.SavedRunChecks;
 import grapevine.simulation.internal.plan.MixingSchedule;
 import grapevine.simulation.internal.plan.RunPlan;
-import grapevine.tasks.internal.ModelTask;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -49,7 +49,7 @@ public final class PrivacyLedger implements Metric {
                 .map(plan.task()::samples)
                 .min()
                 .orElseThrow();
-        exposure = plan.task() instanceof ModelTask task ? task.exposure() : Exposure.ONE_EXAMPLE;
+        exposure = plan.task() instanceof ClippedGradients task ? task.exposure() : Exposure.ONE_EXAMPLE;
         if (exposure.delta() >= delta) unbounded("its data were prepared for a much larger delta; start a new run");
         accountant = new RenyiAccountant(Math.max(Double.MIN_NORMAL, delta - exposure.delta()));
         restore(List.of());

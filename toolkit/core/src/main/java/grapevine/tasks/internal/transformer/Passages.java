@@ -3,6 +3,7 @@ package grapevine.tasks.internal.transformer;
 import static grapevine.core.Records.require;
 
 import grapevine.core.Records;
+import grapevine.core.internal.gradients.Exposure;
 import grapevine.data.Dataset;
 import grapevine.data.Derived;
 import grapevine.data.Few;
@@ -12,7 +13,6 @@ import grapevine.data.Samples;
 import grapevine.data.Source;
 import grapevine.data.TextSource;
 import grapevine.data.Texts;
-import grapevine.data.internal.privacy.Exposure;
 import grapevine.data.internal.sampling.HoldOut;
 import grapevine.data.internal.tables.Metadata;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package grapevine.data.internal.tables.loading;
 
 import grapevine.core.Records;
-import grapevine.data.internal.privacy.Exposure;
+import grapevine.core.internal.gradients.Exposure;
 import grapevine.data.internal.privacy.RowHashes;
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.ColumnEncoding;

@@ -1,6 +1,6 @@
 package grapevine.data.internal.tables.loading;
 
-import grapevine.data.internal.privacy.Exposure;
+import grapevine.core.internal.gradients.Exposure;
 import grapevine.data.internal.tables.SourceInputs;
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package grapevine.data.internal.privacy;
+package grapevine.core.internal.gradients;
 
 import grapevine.base.internal.stored.Persistent;
 import grapevine.core.Records;
@@ -33,7 +33,7 @@ public record Exposure(
     }
 
     /** A copy with one more estimate. */
-    Exposure estimated(double noise, double failure) {
+    public Exposure estimated(double noise, double failure) {
         return new Exposure(examples, replaces, clients, plus(estimates, noise), delta + failure, causes);
     }
 
