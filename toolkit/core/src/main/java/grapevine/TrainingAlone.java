@@ -92,7 +92,7 @@ final class TrainingAlone {
                 .with("metric", List.of())
                 .with("draws", null)
                 .with("evaluateEvery", run.rounds())
-                .preparedLike(together);
+                ;
     }
 
     /** The run itself was not refused, so a refusal here is due to the missing links, and names a graph that the user never chose. */

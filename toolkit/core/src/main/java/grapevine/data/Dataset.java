@@ -1,5 +1,6 @@
 package grapevine.data;
 
+import grapevine.data.internal.tables.loading.ReaderRules;
 import grapevine.base.internal.stored.Added;
 import grapevine.core.Records;
 import grapevine.data.internal.sampling.Bins;
@@ -127,6 +128,11 @@ public record Dataset(
     /** The same data set, which knows how a source has split it. */
     Dataset splitBy(SourceInputs source) {
         return new Dataset(name, shape, classes, train, test, metadata.splitBy(source));
+    }
+
+    /** The hashes by which a private run draws the training examples. */
+    List<Long> hashes() {
+        return train.holdOut(ReaderRules.USUAL).hashes(metadata.hashes());
     }
 
     /** The same data set with another component of its metadata. */

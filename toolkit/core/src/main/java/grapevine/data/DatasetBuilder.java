@@ -11,7 +11,6 @@ import grapevine.data.internal.labels.LabelSpace;
 import grapevine.data.internal.labels.LabelSpace.Kind;
 import grapevine.data.internal.privacy.NoisyStatistics;
 import grapevine.data.internal.privacy.RowHashes;
-import grapevine.data.internal.sampling.HashedExamples;
 import grapevine.data.internal.tables.ColumnEncoding;
 import grapevine.data.internal.tables.Labels;
 import grapevine.data.internal.tables.Scaling;
@@ -91,7 +90,7 @@ final class DatasetBuilder {
         ColumnEncoding label = data.numeric()
                 ? ColumnEncoding.ofFloats("label")
                 : ColumnEncoding.ofWords("label", data.classes(), true);
-        if (rules.privacy() != null) data = data.knowing("hashes", HashedExamples.hashes(data));
+        if (rules.privacy() != null) data = data.knowing("hashes", data.hashes());
         return data.splitBy(SourceInputs.byPosition(source, train.size(), seed, drawn, label));
     }
 
@@ -271,7 +270,7 @@ final class DatasetBuilder {
                 all.size(),
                 seed,
                 () -> rules.privacy() != null
-                        ? RowHashes.split(name, all.holdOut(rules).hashes(), seed)
+                        ? RowHashes.split(name, all.holdOut(rules).hashes(List.of()), seed)
                         : all.holdOut(rules).fifth(group, stratified, seed, this::note));
         if (drawn.get(0).length > 0) return List.of(all.at(drawn.get(1)), all.at(drawn.get(0)));
         boolean one = IntStream.range(0, all.size()).map(group).distinct().count() == 1;

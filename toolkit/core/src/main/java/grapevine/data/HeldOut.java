@@ -4,7 +4,6 @@ import grapevine.base.internal.Shares;
 import grapevine.base.internal.stored.Transient;
 import grapevine.core.Records;
 import grapevine.data.internal.privacy.RowWise;
-import grapevine.data.internal.sampling.HashedExamples;
 import grapevine.data.internal.tables.SourceInputs;
 import grapevine.data.internal.tables.loading.ReaderRules;
 import java.util.List;
@@ -35,7 +34,7 @@ public record HeldOut(Source source, double share, long seed, @Transient ReaderR
     @Override
     public Dataset change(Dataset all) {
         List<int[]> parts = positions(all);
-        return (rules.privacy() == null ? all : all.knowing("hashes", HashedExamples.hashes(all)))
+        return (rules.privacy() == null ? all : all.knowing("hashes", all.hashes()))
                 .keeping(parts.get(1), all.train().at(parts.get(0)))
                 .splitBy(SourceInputs.byPosition("HeldOut", all.train().size(), seed, parts, null));
     }
@@ -47,7 +46,7 @@ public record HeldOut(Source source, double share, long seed, @Transient ReaderR
         Records.require(
                 held != size,
                 "HeldOut(source, share, seed) needs examples that are left for training, got " + size + " in all");
-        boolean hashed = rules.privacy() != null && HashedExamples.canDraw(data);
+        boolean hashed = rules.privacy() != null && data.metadata().drawsByHash();
         List<Integer> cuts = hashed ? List.of() : data.metadata().cuts();
         if (rules.lenient() ? cuts.indexOf(size) > 0 : !cuts.isEmpty())
             return (rules.lenient() ? data.metadata().with("origins", List.of()) : data.metadata())
@@ -56,7 +55,7 @@ public record HeldOut(Source source, double share, long seed, @Transient ReaderR
                 size,
                 seed,
                 () -> hashed
-                        ? HashedExamples.draw(data, share, "HeldOut", seed)
+                        ? data.metadata().draw(data.hashes(), share, "HeldOut", seed)
                         : from.holdOut(rules).positions(held, seed));
         Records.require(
                 parts.get(0).length != 0 && parts.get(1).length != 0,

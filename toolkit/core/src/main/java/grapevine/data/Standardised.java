@@ -4,7 +4,6 @@ import grapevine.core.Records;
 import grapevine.data.internal.privacy.NoisyStatistics;
 import grapevine.data.internal.privacy.Protection;
 import grapevine.data.internal.privacy.RowWise;
-import grapevine.data.internal.sampling.HashedExamples;
 import grapevine.data.internal.tables.Scaling;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -57,7 +56,7 @@ public record Standardised(Source source) implements Derived, RowWise {
         boolean images = all.shape().size() == 3;
         int columns = all.shape().get(images ? 0 : all.shape().size() - 1), width = train.width();
         int scales = columns <= MOST_ESTIMATES ? columns : 1, each = width / scales;
-        List<Long> hashes = HashedExamples.hashes(all);
+        List<Long> hashes = all.hashes();
         var statistics = new NoisyStatistics(privacy, train.size(), train.subjects(), scales, 0);
         Scaling[] byFeature = new Scaling[width];
         for (int s = 0; s < scales; s++) {

@@ -3,7 +3,7 @@ package grapevine.data;
 import static grapevine.core.Records.require;
 
 import grapevine.data.internal.io.Memory;
-import grapevine.data.internal.text.OriginalTexts;
+import grapevine.data.internal.io.OriginalTexts;
 import grapevine.data.internal.text.WordCounts;
 import java.util.ArrayList;
 import java.util.List;

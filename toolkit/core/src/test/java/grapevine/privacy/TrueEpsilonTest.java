@@ -224,8 +224,9 @@ class TrueEpsilonTest {
                 new DpSgd(1, 2.0 / 3).epsilon(1, 5),
                 epsilon(DIGITS.partition(new IndexPartition(lists)).trainWith(NOISY), 5),
                 1e-9);
-        Csv table = salaries();
-        assertTrue(epsilon(on(table.window(new Window(4))), 5) > 10 * epsilon(on(table), 5));
+        Experiment windows = on(salaries().window(new Window(4))).batch(1000);
+        double gradients = new DpSgd(1, 2.0 / 10).epsilon(1, 5), all = epsilon(windows, 5); // 5 windows leave, and 5 come
+        assertTrue(all > gradients && all < 1.2 * gradients, all + " against " + gradients);
     }
 
     @Test

@@ -12,7 +12,7 @@ import grapevine.data.internal.labels.LabelSpace;
 import grapevine.data.internal.tables.ColumnEncoding;
 import grapevine.data.internal.tables.Metadata;
 import grapevine.data.internal.tables.Scaling;
-import grapevine.data.internal.text.OriginalTexts;
+import grapevine.data.internal.io.OriginalTexts;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Random;

@@ -30,7 +30,6 @@ import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.labels.LabelSpace;
 import grapevine.data.internal.privacy.Protection;
 import grapevine.data.internal.privacy.RowWise;
-import grapevine.data.internal.sampling.HashedExamples;
 import grapevine.data.internal.sampling.HoldOut;
 import grapevine.data.internal.tables.loading.ReaderRules;
 import grapevine.inference.internal.ModelDescription;
@@ -477,7 +476,7 @@ public record FromData(
     }
 
     private boolean drawsByHash(Dataset data) {
-        return isProtected() && HashedExamples.canDraw(data);
+        return isProtected() && data.metadata().drawsByHash();
     }
 
     /** A partition of the user's may mean certain positions, so it gets the real examples. */
@@ -502,7 +501,7 @@ public record FromData(
         long seed = streams.of("validation").nextLong();
         if (drawsByHash(dataset(streams))) {
             int[] hashed =
-                    HashedExamples.draw(dataset(streams), share, call, seed).get(0);
+                    dataset(streams).metadata().draw(hashes(dataset(streams)), share, call, seed).get(0);
             return dealtOf(
                     call, Arrays.stream(hashed).filter(k -> !taken.get(k)).toArray(), size);
         }
@@ -527,6 +526,10 @@ public record FromData(
 
     private HoldOut holdOut(Samples train) {
         return new HoldOut(train.features(), train.labels(), train.targets(), train.subjects(), rules.split());
+    }
+
+    private List<Long> hashes(Dataset data) {
+        return holdOut(data.train()).hashes(data.metadata().hashes());
     }
 
     private List<int[]> withoutHeldOut(List<int[]> shares, RandomStreams streams) {
@@ -560,7 +563,7 @@ public record FromData(
 
     private List<int[]> dealt(int clients, RandomStreams streams) {
         return dealsByHash()
-                ? PrivateDealing.shares(dataset(streams), partition, clients, groups -> dealt(groups, clients, streams))
+                ? PrivateDealing.shares(dataset(streams), hashes(dataset(streams)), partition, clients, groups -> dealt(groups, clients, streams))
                 : dealt(partition.groups(dataset(streams)), clients, streams);
     }
 

@@ -22,7 +22,6 @@ import grapevine.data.Source;
 import grapevine.data.TableSource;
 import grapevine.data.TextFiles;
 import grapevine.data.internal.privacy.RowWise;
-import grapevine.data.internal.sampling.HashedExamples;
 import grapevine.data.internal.tables.Metadata;
 import grapevine.data.internal.tables.Scaling;
 import grapevine.internal.code.Text;
@@ -85,7 +84,7 @@ public final class RowReach {
         if (!(source instanceof RowWise))
             unbounded(name(source) + " may let one row change others; if it does not, pass its load() to data(...)");
         if (source instanceof HeldOut held
-                && !HashedExamples.canDraw(held.source().load())) unbounded(LATEST);
+                && !held.source().load().metadata().drawsByHash()) unbounded(LATEST);
         if (source instanceof LibSvm table && hasFeatureOfOneRow(table.load().train()))
             unbounded(
                     "a single row decides the number of features; if that is public, pass the source's load() to data(...)");
@@ -151,7 +150,7 @@ public final class RowReach {
     }
 
     private void options() {
-        if (from.validation() > 0 && !HashedExamples.canDraw(data)) unbounded(LATEST);
+        if (from.validation() > 0 && !data.metadata().drawsByHash()) unbounded(LATEST);
         if (from.publicExamples() > 0) unbounded("publicExamples(share) shows some rows to all clients; leave it out");
         Stream.of(
                         from.dealsByHash() || setup.centralized() ? null : from.partition(),

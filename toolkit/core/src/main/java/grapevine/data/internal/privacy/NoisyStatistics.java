@@ -54,9 +54,9 @@ public final class NoisyStatistics {
     private final double[] weights;
     private final boolean byClient;
     private final int questions;
-    private final double noise, sharpness;
+    private final double noise, sharpness, risk, failure; // the last two: of one list of categories, and of all
     private int asked;
-    private double failure;
+    
 
     /** The estimates of a mean and a standard deviation. */
     public record Scale(double centre, double spread) {}
@@ -78,7 +78,9 @@ public final class NoisyStatistics {
                 .toArray();
         questions = 2 * scales + lists;
         noise = protection.estimateNoise(rows, questions);
-        sharpness = Math.min(SURE, 2 / (noise * Math.sqrt(questions)));
+        risk = SHARE_OF_DELTA * protection.delta() / Math.max(1, lists);
+failure = risk * lists;
+sharpness = Math.min(SURE, 2 / (noise * Math.sqrt(questions)));
     }
 
     /** An exposure with what these estimates have cost. */
@@ -153,8 +155,7 @@ public final class NoisyStatistics {
         Map<Integer, Double> counts = new TreeMap<>();
         for (int row = 0; row < values.length; row++)
             if (values[row] >= 0) counts.merge((int) values[row], weights[row], Double::sum);
-        double deviation = noise * Math.sqrt(questions), risk = SHARE_OF_DELTA * protection.delta() / questions;
-        failure += risk;
+        double deviation = noise * Math.sqrt(questions);
         double z = Math.sqrt(2) * Erf.erfcInv(2 * risk / (byClient ? MOST_CATEGORIES : 1));
         counts.replaceAll((category, count) -> count + deviation * random.nextGaussian()); // (3)
         double least = byClient && noise == 0 ? 0 : 1 + z * deviation;

@@ -1,7 +1,8 @@
 package grapevine.data.internal.sampling;
 
+import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.privacy.RowHashes;
-import grapevine.data.internal.text.OriginalTexts;
+import grapevine.data.internal.io.OriginalTexts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -127,15 +128,20 @@ public final class HoldOut {
         return List.of(held.build().toArray(), others.build().toArray());
     }
 
-    /** The {@link RowHashes} of the examples. Those of texts do not depend on how their features were rounded. */
-    public List<Long> hashes() {
+    /**
+     * The {@link RowHashes} of the examples. Those of texts do not depend on how their features were rounded.
+     *
+     * @param known those of the examples as they were read, if there are as many
+     */
+    public List<Long> hashes(List<Long> known) {
+        if (known.size() == size) return known;
         List<String> texts = OriginalTexts.of(features);
-        return RowHashes.of(
+        return Memory.recall(labels, List.of(RowHashes.class, features, subjects), () -> RowHashes.of(
                 size,
                 i -> texts.isEmpty() ? hash(features, width, i, 0) : RowHashes.of(texts.get(i)),
                 i -> RowHashes.mix(
                         targets.length == 0 ? RowHashes.mix(0, labels[i]) : hash(targets, targets.length / size, i, 0),
-                        subjects.length == 0 ? 0 : subjects[i]));
+                        subjects.length == 0 ? 0 : subjects[i])));
     }
 
     /** A hash of one example's features, long enough to tell it from all others. */

@@ -117,6 +117,16 @@ public record Metadata(
                         .toList();
     }
 
+    /** Whether a private run can hold training examples out by their hashes, which it cannot if they have to be the latest. */
+    public boolean drawsByHash() {
+        return cuts.isEmpty() || !groupHashes.isEmpty();
+    }
+
+    /** The positions of about this share of them, in whole groups if the test rows are, and those of the others. */
+    public List<int[]> draw(List<Long> ofExamples, double share, String purpose, long seed) {
+        return RowHashes.draw(groupHashes.size() == ofExamples.size() ? groupHashes : ofExamples, share, purpose, seed);
+    }
+
     private int origin(int position) {
         return origins.isEmpty() ? position : origins.get(position);
     }

@@ -78,7 +78,7 @@ public record Passages(Function<String, long[]> tokenizer, int context, String r
                                                 train.targets(),
                                                 train.subjects(),
                                                 null)
-                                        .hashes())
+                                        .hashes(List.of()))
                         .with(
                                 "exposure",
                                 Exposure.ONE_EXAMPLE.times(

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class NoisyStatisticsTest {
     private static final int ROWS = 2000;
 
-    /** A slightly other noise multiplier gives independent noise. All rows are drawn, so that of the estimates is a quarter of it at least. */
+    /** A slightly other noise multiplier gives independent noise, unless the number of rows decides that of the estimates. */
     private static NoisyStatistics draw(int trial, double noise, int[] clients, int rows, int scales, int lists) {
         return new NoisyStatistics(
                 new Protection(
@@ -86,7 +86,7 @@ class NoisyStatisticsTest {
     @Test
     @Tag("slow")
     void oneRowChangesTheOddsOfACentreByNoMoreThanIsPaidFor() {
-        double noise = draw(0, 1, new int[0], 41, 1, 0)
+        double noise = draw(0, 4, new int[0], 41, 1, 0)
                 .paidBy(Exposure.ONE_EXAMPLE)
                 .estimates()
                 .get(0);
@@ -100,7 +100,7 @@ class NoisyStatisticsTest {
                 IntStream.range(0, rows).mapToDouble(row -> row < 20 ? 0 : 1).toArray();
         long ones = IntStream.range(0, 1000)
                 .filter(trial ->
-                        draw(trial, 1, new int[0], rows, 1, 0).scale(values).centre() == 1)
+                        draw(trial, 4, new int[0], rows, 1, 0).scale(values).centre() == 1)
                 .count();
         return ones / (1000.0 - ones);
     }

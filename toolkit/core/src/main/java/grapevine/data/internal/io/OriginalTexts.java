@@ -1,4 +1,4 @@
-package grapevine.data.internal.text;
+package grapevine.data.internal.io;
 
 import java.util.Collections;
 import java.util.List;
