@@ -18,6 +18,7 @@ import grapevine.internal.running.RunTables;
 import grapevine.internal.running.TestingHint;
 import grapevine.internal.settings.Choice;
 import grapevine.internal.settings.DataFiles;
+import grapevine.internal.settings.FileContents;
 import grapevine.internal.settings.ForkText;
 import grapevine.internal.settings.Saving;
 import grapevine.internal.warnings.UnusedExamples;
@@ -109,7 +110,7 @@ public final class Comparison implements AutoCloseable, Drawable {
     /** Labels each experiment by the settings in which it differs from the others, or else by its algorithm. */
     private static List<String> labels(Experiment... experiments) {
         if (experiments.length == 1)
-            return List.of(DataFiles.withoutFolders(experiments[0].toString(), experiments[0].setup()));
+            return List.of(FileContents.hidden(experiments[0].toString(), experiments[0].setup()));
         List<List<Choice>> choices = Arrays.stream(experiments)
                 .map(e -> Choice.all(e.setup().unsaved()))
                 .toList();

@@ -13,7 +13,7 @@ import grapevine.internal.keys.StoredKey;
 import grapevine.internal.saving.DataIdentity;
 import grapevine.internal.saving.PublishedRuns;
 import grapevine.internal.saving.RunIdentity;
-import grapevine.internal.settings.DataFiles;
+import grapevine.internal.settings.FileContents;
 import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Setup;
 import java.util.Arrays;
@@ -211,7 +211,7 @@ public final class Contender {
     String code(double value) {
         if (parts.trial != null) return parts.code;
         Experiment set = experiment(value);
-        return DataFiles.withoutFolders(set.toString(), set.setup()) + "." + length();
+        return FileContents.hidden(set.toString(), set.setup()) + "." + length();
     }
 
     /** The {@link DataIdentity} of an experiment's data; empty for a trial. */

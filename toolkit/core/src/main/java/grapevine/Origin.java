@@ -17,6 +17,7 @@ import grapevine.base.internal.stored.Persistent;
 import grapevine.charts.PictureText;
 import grapevine.core.Engines;
 import grapevine.core.Quoted;
+import grapevine.core.Records;
 import grapevine.data.DataFolder;
 import grapevine.internal.Arguments;
 import grapevine.internal.Version;
@@ -25,11 +26,14 @@ import grapevine.internal.migration.OldData;
 import grapevine.internal.report.FinalNumbers;
 import grapevine.internal.report.Platform;
 import grapevine.internal.report.Tolerance;
+import grapevine.internal.saving.DataIdentity;
 import grapevine.internal.saving.OwnCode;
 import grapevine.internal.saving.Saved;
+import grapevine.internal.saving.SealedText;
 import grapevine.internal.saving.SettingsJson;
 import grapevine.internal.saving.SweepParts;
 import grapevine.internal.settings.DataFiles;
+import grapevine.internal.settings.FileContents;
 import grapevine.internal.settings.Lineage;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.settings.TaskStarts;
@@ -43,6 +47,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -53,7 +58,8 @@ import java.util.stream.Stream;
 
 /**
  * How the numbers in a picture were made. {@code chart.save(path)} writes this into the picture's metadata. It contains
- * the settings and the final mean of each metric, but no folders that may identify the user.
+ * the settings and the final mean of each metric, but no folders that may identify the user. If the settings hold
+ * something of the user's files, all that is sealed with these files, and for a private run with the secret of its noise.
  *
  * <p>Pictures may come from strangers, so reading one creates only values of this toolkit, and records
  * that this notebook has defined with the same code. It reads data only from the
@@ -68,6 +74,7 @@ import java.util.stream.Stream;
  * @param sweep the sweep of which the runs are cells; null: none
  * @param platform the system and processor; null: the picture does not name them
  * @param settingsRevision see {@link Corrections#WRITER}
+ * @param sealed the origin with its call, runs and sweep, which this one then lacks; null: it has them itself
  */
 @Persistent("pictures")
 record Origin(
@@ -79,7 +86,8 @@ record Origin(
         List<Part> runs,
         SweepParts sweep,
         @Added String platform,
-        @Added("0") int settingsRevision) {
+        @Added("0") int settingsRevision,
+        @Added SealedText sealed) {
     private static final String OF_SWEEPS = "Results.from(path)";
     private static final int LONGEST = 1 << 23; // characters; small enough to fit into memory once parsed
     private static final int LARGEST = 1 << 28; // bytes of a picture
@@ -123,7 +131,7 @@ record Origin(
      */
     static Supplier<String> text(Class<?> type, List<Part> runs, SweepParts sweep) {
         return () -> {
-            String repeat = repeat(type), call = call(runs, sweep), text = null, refused = null;
+            String repeat = repeat(type), text = null, refused = null;
             JsonObject today = new JsonObject();
             today.addProperty("revision", Corrections.REVISION);
             today.addProperty(Corrections.WRITER, Corrections.RULES);
@@ -133,17 +141,21 @@ record Origin(
                     file -> file,
                     OwnCode.of(runs.stream().flatMap(Origin::setups).toArray(Setup[]::new)),
                     name -> {});
+            Origin bare = new Origin(
+                    repeat,
+                    null,
+                    null,
+                    versions(runs),
+                    Corrections.REVISION,
+                    null,
+                    null,
+                    Platform.CURRENT,
+                    Corrections.RULES,
+                    null);
+            Origin described = Records.with(Records.with(bare, "call", call(runs, sweep)), "sweep", sweep);
+            Origin whole = Records.with(described, "runs", runs);
             try {
-                text = gson.toJson(new Origin(
-                        repeat,
-                        call,
-                        null,
-                        versions(runs),
-                        Corrections.REVISION,
-                        runs,
-                        sweep,
-                        Platform.CURRENT,
-                        Corrections.RULES));
+                text = gson.toJson(whole);
                 String written = text;
                 DataFolder.readOnly(() -> gson.fromJson(written, Origin.class)); // published runs need no download
                 if (text.length() > LONGEST)
@@ -153,22 +165,32 @@ record Origin(
             }
             if (refused != null) {
                 boolean fits = text != null && text.length() <= LONGEST;
-                text = gson.toJson(new Origin(
-                        repeat,
-                        call,
-                        refused,
-                        versions(runs),
-                        Corrections.REVISION,
-                        fits ? runs : null,
-                        sweep,
-                        Platform.CURRENT,
-                        Corrections.RULES));
+                text = gson.toJson(Records.with(fits ? whole : described, "refused", refused));
             }
             for (Part run : runs)
                 text = DataFiles.withoutFolders(text, run.experiment().setup());
             String home = System.getProperty("user.home");
-            return home.length() > 1 ? DataFiles.replaced(text, Path.of(home), "~") : text; // some containers have /
+            if (home.length() > 1) text = DataFiles.replaced(text, Path.of(home), "~"); // some containers have /
+            return bare.around(text, runs.stream().flatMap(Origin::setups).toList())
+                    .map(gson::toJson)
+                    .orElse(text);
         };
+    }
+
+    /** This origin with a text sealed in it, or with the reason why that is left out; empty if anybody may read the text. */
+    private Optional<Origin> around(String text, List<Setup> setups) {
+        if (setups.stream().anyMatch(Setup::hasSecretNoise))
+            return Optional.of(Records.with(this, "sealed", SealedText.withSecret(text)));
+        if (setups.stream().anyMatch(FileContents::quotesMemory))
+            return Optional.of(Records.with(this, "refused", "its settings quote data that have no file"));
+        try {
+            return Optional.of(FileContents.files(setups))
+                    .filter(files -> !files.isEmpty())
+                    .map(files -> Records.with(this, "sealed", SealedText.withFiles(text, files)));
+        } catch (UncheckedIOException | IllegalArgumentException missing) { // its message may name the user's folders
+            return Optional.of(
+                    Records.with(this, "refused", "its settings quote a file that was gone when it was saved"));
+        }
     }
 
     /** The settings of a run and of those from which it was forked, as far as their code is there. */
@@ -198,7 +220,7 @@ record Origin(
             Setup setup = Saved.read(
                     part.getAsJsonObject("experiment"),
                     null,
-                    stored -> OldData.find((Setup) DataFiles.moved(stored, data), checksum),
+                    stored -> withData((Setup) DataFiles.moved(stored, data), checksum),
                     reader);
             setup = Migrations.accepted(picture, setup);
             OwnCode.edited(part.getAsJsonObject("experiment").get("chosen"), setup)
@@ -222,6 +244,10 @@ record Origin(
                 .registerTypeAdapter(Lineage.class, writeForks)
                 .registerTypeAdapter(Part.class, read)
                 .create();
+    }
+
+    private static Setup withData(Setup setup, String checksum) {
+        return DataIdentity.isKeyed(checksum) ? setup : OldData.find(setup, checksum);
     }
 
     private static String repeat(Class<?> type) {
@@ -268,10 +294,15 @@ record Origin(
         try {
             return DataFolder.readOnly(() -> {
                 Set<String> edited = new LinkedHashSet<>();
-                JsonObject stored = JsonParser.parseString(text).getAsJsonObject();
+                UnaryOperator<Path> find = file -> beside(call, picture, file);
+                JsonObject outer = JsonParser.parseString(text).getAsJsonObject();
+                SealedText sealed = SettingsJson.GSON.fromJson(outer.get("sealed"), SealedText.class);
+                JsonObject stored = sealed == null
+                        ? outer
+                        : JsonParser.parseString(sealed.open(call, find)).getAsJsonObject();
                 Migrations.upgrade(stored);
-                Origin origin = gson(stored, call, file -> beside(call, picture, file), OwnCode.NOTEBOOK, edited::add)
-                        .fromJson(stored, Origin.class);
+                Origin origin =
+                        gson(stored, call, find, OwnCode.NOTEBOOK, edited::add).fromJson(stored, Origin.class);
                 origin.requireSame(call, picture);
                 origin.requireSameCode(call, edited);
                 origin.printDifferences(stored);
@@ -299,9 +330,10 @@ record Origin(
                     text != null,
                     call + " needs a PNG, PDF or SVG that says how it was made, got " + picture
                             + "; run.chart().save(path) writes one, but a figure whose panels show different runs does not");
+            int most = text.contains("\"sealed\":{") ? 2 * LONGEST : LONGEST; // Base64 takes more
             require(
-                    text.length() <= LONGEST,
-                    call + " needs a text of at most " + LONGEST + " characters, got " + text.length());
+                    text.length() <= most,
+                    call + " needs a text of at most " + most + " characters, got " + text.length());
             return text;
         } catch (IOException e) {
             throw new UncheckedIOException(call + " needs a file that can be read, got " + picture + ": " + e, e);
@@ -332,10 +364,12 @@ record Origin(
         if (runs.isEmpty() || (sweep != null) != from.equals(OF_SWEEPS)) throw new JsonParseException("no runs");
         for (Part run : runs) {
             Arguments.requireRounds(run.rounds());
-            String data = run.experiment().setup().learning().checksum();
+            Setup setup = run.experiment().setup();
+            String data = DataIdentity.isKeyed(run.data())
+                    ? DataIdentity.of(setup)
+                    : setup.learning().checksum();
             require(
-                    data.equals(run.data())
-                            || !DataFiles.namesFiles(run.experiment().setup()),
+                    data.equals(run.data()) || !DataFiles.namesFiles(setup),
                     from + " needs data with the checksum " + Quoted.of(run.data()) + ", got " + data + " of "
                             + run.experiment());
             if (!data.equals(run.data())) // drawing and decoding images may round differently on another machine

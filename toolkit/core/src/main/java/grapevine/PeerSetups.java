@@ -1,6 +1,7 @@
 package grapevine;
 
 import static grapevine.core.Records.require;
+import static grapevine.internal.settings.FileContents.within;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -125,15 +126,6 @@ public final class PeerSetups {
 
     private static Stream<Path> files(Object value) {
         return within(value).filter(Path.class::isInstance).map(Path.class::cast);
-    }
-
-    /** A value and all that it is made of. */
-    private static Stream<Object> within(Object value) {
-        Stream<?> parts = Stream.empty();
-        if (value instanceof Optional<?> perhaps) parts = perhaps.stream();
-        else if (value instanceof List<?> list) parts = list.stream();
-        else if (value instanceof Record made) parts = Records.components(made).values().stream();
-        return Stream.concat(Stream.ofNullable(value), parts.flatMap(PeerSetups::within));
     }
 
     /** Balanced weights pass the checks of a run if its classes happen to be equally large, which one row changes. */

@@ -40,8 +40,8 @@ import grapevine.internal.running.TestingHint;
 import grapevine.internal.saving.Checkpointer;
 import grapevine.internal.saving.RunLimit;
 import grapevine.internal.settings.ClientSample;
-import grapevine.internal.settings.DataFiles;
 import grapevine.internal.settings.ExperimentMetrics;
+import grapevine.internal.settings.FileContents;
 import grapevine.internal.settings.Lineage;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.tensorboard.RunEvents;
@@ -485,7 +485,7 @@ public final class Run implements AutoCloseable, Drawable {
     }
 
     private String label() {
-        return DataFiles.withoutFolders(lineage().isEmpty() ? experiment.toString() : toString(), experiment.setup());
+        return FileContents.hidden(lineage().isEmpty() ? experiment.toString() : toString(), experiment.setup());
     }
 
     /** The measurements so far; with {@link Experiment#evaluateOn}, on the sample of the test set. */

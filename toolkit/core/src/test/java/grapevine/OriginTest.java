@@ -18,6 +18,7 @@ import grapevine.core.Engines;
 import grapevine.data.Csv;
 import grapevine.data.Digits;
 import grapevine.data.LibSvm;
+import grapevine.data.Source;
 import grapevine.fixtures.ForgedRuns;
 import grapevine.fixtures.NotebookCells;
 import grapevine.fixtures.TestSize;
@@ -34,6 +35,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -267,21 +269,19 @@ class OriginTest {
         Experiment experiment = SMALL.data(new Csv(csv("wine.csv", 0), "kind"));
         saved(experiment);
         assertFalse(text(picture()).contains(folder.toString()));
-        assertTrue(text(picture()).contains("new Csv(Path.of(\\\"wine.csv\\\"), \\\"kind\\\")"));
+        assertTrue(text(picture()).contains("\"path\":\"wine.csv\""));
         try (Run run = experiment.run(3);
                 Run again = Run.from(picture())) {
             assertArrayEquals(run.models(), again.models());
         }
-        String before = experiment.setup().learning().checksum();
+        String before = DigestUtils.sha256Hex(DigestUtils.sha256Hex(Files.readAllBytes(folder.resolve("wine.csv"))));
         csv("wine.csv", 1);
-        String after = experiment.setup().learning().checksum();
         refused(
-                "Run.from(path) needs data with the checksum " + before + ", got " + after + " of " + experiment,
+                "Run.from(path) needs data with the checksum " + before + ", got other contents of wine.csv",
                 () -> Run.from(picture()));
         Files.delete(folder.resolve("wine.csv"));
         refused(
-                "Run.from(path) needs the files of the data beside the picture: a data set needs the readable file wine.csv,"
-                        + " got java.nio.file.NoSuchFileException: wine.csv",
+                "Run.from(path) needs the files of the data beside the picture, got no wine.csv",
                 () -> Run.from(picture()));
     }
 
@@ -330,7 +330,7 @@ class OriginTest {
             Files.delete(file);
             run.chart().save(picture());
         }
-        assertTrue(text(picture()).contains("\"refused\":\"a data set needs the readable file gone.csv"));
+        assertTrue(text(picture()).contains("\"refused\":\"its settings quote a file that was gone"));
         refused(
                 "Run.from(path) needs a picture that can be made again, got " + picture()
                         + "; its metadata say why it cannot",
@@ -427,7 +427,7 @@ class OriginTest {
 
     @Test
     void aStrangersPictureNamesNoFile() throws IOException {
-        saved(SMALL.data(new Csv(csv("wine.csv", 0), "kind")));
+        saved(SMALL);
         Path victim = folder.resolve("victim");
         String refusal = "Run.from(path) needs an experiment that names no file to be written, got checkpointEvery";
         String saving = "\"checkpointEvery\":{\"record\":\"Saving\",\"rounds\":1,\"path\":\"" + victim + "\"},";
@@ -438,10 +438,15 @@ class OriginTest {
         refused(
                 refusal,
                 () -> Run.from(changed(text -> text.replace("\"chosen\":", "\"checkpointEvery\":1,\"chosen\":"))));
-        for (String file : List.of("/etc/passwd", "../wine.csv", "a/../../wine.csv"))
-            refused(
-                    "Run.from(path) needs data beside the picture, got " + file,
-                    () -> Run.from(changed(text -> text.replace("\"wine.csv\"", "\"" + file + "\""))));
+        Path rows = Files.writeString(folder.resolve("wine.svm"), "1 1:0.5 2:1\n-1 1:1\n".repeat(10));
+        for (Source data : List.of(new Csv(csv("wine.csv", 0), "kind"), new LibSvm(rows))) { // sealed, and readable
+            saved(SMALL.data(data));
+            for (String file : List.of("/etc/passwd", "../wine.csv", "a/../../wine.csv"))
+                refused(
+                        "Run.from(path) needs data beside the picture, got " + file,
+                        () -> Run.from(changed(text -> text.replaceAll("\"wine\\.(csv|svm)\"", "\"" + file + "\""))));
+        }
+        Files.delete(rows);
         try (Stream<Path> files = Files.list(folder)) {
             assertEquals(3, files.count(), "the data and two pictures");
         }

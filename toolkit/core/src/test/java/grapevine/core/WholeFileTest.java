@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
 import grapevine.base.internal.files.HeldFiles;
+import grapevine.base.internal.files.Journal;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystem;
@@ -16,9 +17,14 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Windows refuses to replace a file that another program has open. */
 class WholeFileTest {
@@ -46,6 +52,32 @@ class WholeFileTest {
             assertTrue(Thread.interrupted());
         }
         assertEquals("new", Files.readString(file));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rw-------", "rw-r-----", "rwxrwxrwx"})
+    @DisabledOnOs(OS.WINDOWS)
+    void aFileKeepsItsPermissionsAlsoWhileItIsWritten(String mode) throws IOException {
+        var permissions = PosixFilePermissions.fromString(mode);
+        Path file = Files.setPosixFilePermissions(Files.writeString(folder.resolve("a.run"), "old"), permissions);
+        WholeFile.write(file, beside -> {
+            assertEquals(permissions, Files.getPosixFilePermissions(beside));
+            Files.writeString(beside, "new");
+        });
+        assertEquals(permissions, Files.getPosixFilePermissions(file));
+
+        new Journal(file).append("more");
+        assertEquals(permissions, Files.getPosixFilePermissions(folder.resolve(".a.run.journal")));
+    }
+
+    @Test
+    void aReadOnlyFileIsNotReplaced() throws IOException {
+        Path file = Files.writeString(folder.resolve("a.run"), "old");
+        assertTrue(file.toFile().setReadOnly());
+        IOException refusal = assertThrows(
+                IOException.class, () -> WholeFile.write(file, beside -> Files.writeString(beside, "new")));
+        assertEquals("it is read-only", refusal.getMessage());
+        assertEquals("old", Files.readString(file));
     }
 
     @Test

@@ -9,7 +9,7 @@ import grapevine.internal.keys.StoredKey;
 import grapevine.internal.saving.RunIdentity;
 import grapevine.internal.saving.Saved;
 import grapevine.internal.settings.Choice;
-import grapevine.internal.settings.DataFiles;
+import grapevine.internal.settings.FileContents;
 import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Lineage;
 import grapevine.internal.settings.OwnTask;
@@ -71,7 +71,7 @@ public record RunFolder(Path path, Map<String, Object> factors) {
         Map<String, Object> factors = new LinkedHashMap<>();
         List<Word> words = new ArrayList<>();
         for (Choice choice : Choice.all(setup.unsaved().with("seed", 0L))) {
-            String text = DataFiles.withoutFolders(choice.label(), setup);
+            String text = FileContents.hidden(choice.label(), setup);
             boolean plain = choice.value() instanceof Number || choice.value() instanceof Boolean;
             factors.merge(choice.axis(), plain ? choice.value() : text, (one, next) -> one + ", " + next);
             words.add(choice.axis().equals("algorithm") ? 0 : words.size(), new Word(text, List.of()));

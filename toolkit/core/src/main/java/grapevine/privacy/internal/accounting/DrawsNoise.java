@@ -1,4 +1,4 @@
-package grapevine.core.internal;
+package grapevine.privacy.internal.accounting;
 
 import grapevine.core.Consensus;
 import java.util.function.Supplier;
