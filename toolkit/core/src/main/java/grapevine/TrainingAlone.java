@@ -91,8 +91,7 @@ final class TrainingAlone {
                 .with("trainWith", withoutNoise(together.training().trainWith()))
                 .with("metric", List.of())
                 .with("draws", null)
-                .with("evaluateEvery", run.rounds())
-                ;
+                .with("evaluateEvery", run.rounds());
     }
 
     /** The run itself was not refused, so a refusal here is due to the missing links, and names a graph that the user never chose. */

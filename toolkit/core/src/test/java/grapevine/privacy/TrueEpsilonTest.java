@@ -225,7 +225,8 @@ class TrueEpsilonTest {
                 epsilon(DIGITS.partition(new IndexPartition(lists)).trainWith(NOISY), 5),
                 1e-9);
         Experiment windows = on(salaries().window(new Window(4))).batch(1000);
-        double gradients = new DpSgd(1, 2.0 / 10).epsilon(1, 5), all = epsilon(windows, 5); // 5 windows leave, and 5 come
+        double gradients = new DpSgd(1, 2.0 / 10).epsilon(1, 5),
+                all = epsilon(windows, 5); // 5 windows leave, and 5 come
         assertTrue(all > gradients && all < 1.2 * gradients, all + " against " + gradients);
     }
 

@@ -500,8 +500,10 @@ public record FromData(
                 call + " needs to leave training examples, got " + share + " beside validation(" + validation + ")");
         long seed = streams.of("validation").nextLong();
         if (drawsByHash(dataset(streams))) {
-            int[] hashed =
-                    dataset(streams).metadata().draw(hashes(dataset(streams)), share, call, seed).get(0);
+            int[] hashed = dataset(streams)
+                    .metadata()
+                    .draw(hashes(dataset(streams)), share, call, seed)
+                    .get(0);
             return dealtOf(
                     call, Arrays.stream(hashed).filter(k -> !taken.get(k)).toArray(), size);
         }
@@ -563,7 +565,12 @@ public record FromData(
 
     private List<int[]> dealt(int clients, RandomStreams streams) {
         return dealsByHash()
-                ? PrivateDealing.shares(dataset(streams), hashes(dataset(streams)), partition, clients, groups -> dealt(groups, clients, streams))
+                ? PrivateDealing.shares(
+                        dataset(streams),
+                        hashes(dataset(streams)),
+                        partition,
+                        clients,
+                        groups -> dealt(groups, clients, streams))
                 : dealt(partition.groups(dataset(streams)), clients, streams);
     }
 

@@ -34,7 +34,8 @@ final class PrivateDealing {
      *
      * @param deal applies the partition to examples that have these classes
      */
-    static List<int[]> shares(Dataset data, List<Long> hashes, Partition partition, int clients, Function<int[], List<int[]>> deal) {
+    static List<int[]> shares(
+            Dataset data, List<Long> hashes, Partition partition, int clients, Function<int[], List<int[]>> deal) {
         Samples train = data.train();
         int classes = !readsClasses(partition)
                 ? 1
@@ -44,7 +45,7 @@ final class PrivateDealing {
                 ? Math.pow(2, Math.rint(2 * Math.log(train.size()) / Math.log(2)) / 2)
                 : Math.max(STAND_INS, PER_CLIENT * (double) Math.max(clients, classes));
         int each = (int) Math.ceil(wanted / classes);
-        
+
         Map<Integer, List<Integer>> followers = IntStream.range(0, train.size())
                 .boxed()
                 .collect(Collectors.groupingBy(

@@ -83,8 +83,7 @@ public final class RowReach {
             found = found.times(texts.exposure().examples(), texts.exposure().replaces());
         if (!(source instanceof RowWise))
             unbounded(name(source) + " may let one row change others; if it does not, pass its load() to data(...)");
-        if (source instanceof HeldOut held
-                && !held.source().load().metadata().drawsByHash()) unbounded(LATEST);
+        if (source instanceof HeldOut held && !held.source().load().metadata().drawsByHash()) unbounded(LATEST);
         if (source instanceof LibSvm table && hasFeatureOfOneRow(table.load().train()))
             unbounded(
                     "a single row decides the number of features; if that is public, pass the source's load() to data(...)");

@@ -56,7 +56,6 @@ public final class NoisyStatistics {
     private final int questions;
     private final double noise, sharpness, risk, failure; // the last two: of one list of categories, and of all
     private int asked;
-    
 
     /** The estimates of a mean and a standard deviation. */
     public record Scale(double centre, double spread) {}
@@ -79,8 +78,8 @@ public final class NoisyStatistics {
         questions = 2 * scales + lists;
         noise = protection.estimateNoise(rows, questions);
         risk = SHARE_OF_DELTA * protection.delta() / Math.max(1, lists);
-failure = risk * lists;
-sharpness = Math.min(SURE, 2 / (noise * Math.sqrt(questions)));
+        failure = risk * lists;
+        sharpness = Math.min(SURE, 2 / (noise * Math.sqrt(questions)));
     }
 
     /** An exposure with what these estimates have cost. */

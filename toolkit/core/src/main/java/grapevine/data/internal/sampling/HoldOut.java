@@ -1,8 +1,8 @@
 package grapevine.data.internal.sampling;
 
 import grapevine.data.internal.io.Memory;
-import grapevine.data.internal.privacy.RowHashes;
 import grapevine.data.internal.io.OriginalTexts;
+import grapevine.data.internal.privacy.RowHashes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -136,12 +136,17 @@ public final class HoldOut {
     public List<Long> hashes(List<Long> known) {
         if (known.size() == size) return known;
         List<String> texts = OriginalTexts.of(features);
-        return Memory.recall(labels, List.of(RowHashes.class, features, subjects), () -> RowHashes.of(
-                size,
-                i -> texts.isEmpty() ? hash(features, width, i, 0) : RowHashes.of(texts.get(i)),
-                i -> RowHashes.mix(
-                        targets.length == 0 ? RowHashes.mix(0, labels[i]) : hash(targets, targets.length / size, i, 0),
-                        subjects.length == 0 ? 0 : subjects[i])));
+        return Memory.recall(
+                labels,
+                List.of(RowHashes.class, features, subjects),
+                () -> RowHashes.of(
+                        size,
+                        i -> texts.isEmpty() ? hash(features, width, i, 0) : RowHashes.of(texts.get(i)),
+                        i -> RowHashes.mix(
+                                targets.length == 0
+                                        ? RowHashes.mix(0, labels[i])
+                                        : hash(targets, targets.length / size, i, 0),
+                                subjects.length == 0 ? 0 : subjects[i])));
     }
 
     /** A hash of one example's features, long enough to tell it from all others. */
