@@ -16,6 +16,7 @@ import grapevine.core.internal.SiteTests;
 import grapevine.data.Dataset;
 import grapevine.internal.Arguments;
 import grapevine.internal.report.Goal;
+import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Setup;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -102,11 +103,13 @@ public final class SiteGains implements Drawable {
         String call = "SiteGains.of(run, alone)";
         Tested together = test(call, Arguments.required("of", run));
         Tested apart = test(call, Arguments.required("of", alone));
+        boolean noisy = run.experiment().setup().data(call).isProtected();
         require(
-                data(run).equals(data(alone))
+                data(run, noisy).equals(data(alone, noisy))
                         && together.names().equals(apart.names())
                         && together.score().equals(apart.score()),
-                call + " needs two runs with the same data and score, got others; begin with run.experiment()");
+                call + " needs two runs with the same data and score, got others; begin with run.experiment()"
+                        + (noisy ? ", and keep its test rows by a DpSgd with the noise 0" : ""));
         long messages = alone.history().last().messages();
         require(
                 messages == 0 && !alone.experiment().setup().centralized(),
@@ -116,14 +119,20 @@ public final class SiteGains implements Drawable {
         return new SiteGains(together, apart);
     }
 
-    private static List<Object> data(Run run) {
+    /** What tells the data of a run from others. If their scales are {@code noisy}, the features may differ. */
+    private static List<Object> data(Run run, boolean noisy) {
         Setup setup = run.experiment().setup();
-        Dataset data = setup.data("SiteGains.of(run, alone)")
-                .source()
-                .forSeed(setup.seed())
-                .load();
+        FromData from = setup.data("SiteGains.of(run, alone)");
+        Dataset data = from.source().forSeed(setup.seed()).load();
         return List.of(
-                data.checksum(), Arrays.stream(data.test().subjects()).boxed().toList());
+                noisy
+                        ? List.of(
+                                from.data(),
+                                data.numeric()
+                                        ? ""
+                                        : Arrays.toString(data.test().labels()))
+                        : data.checksum(),
+                Arrays.stream(data.test().subjects()).boxed().toList());
     }
 
     private static Tested test(String call, Run run) {

@@ -1,6 +1,5 @@
 package grapevine.pretrained;
 
-import static grapevine.pretrained.TinyModels.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +9,7 @@ import grapevine.Run;
 import grapevine.algorithms.LocalOnly;
 import grapevine.data.Csv;
 import grapevine.data.CsvTexts;
+import grapevine.data.Iid;
 import grapevine.data.ImageFolder;
 import grapevine.privacy.DpFedAvg;
 import grapevine.privacy.DpSgd;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Client 0 gets one more text or image. Its clipped sum moves by one norm and no other moves, or the run warns. */
+/** Client 0 gets one more text or image. Its clipped sum moves by one norm for each of its examples, and no other moves. */
 class PrivateRowsTest {
     private static final double CLIP = 0.001, ROUNDING = 1e-3;
 
@@ -35,50 +35,44 @@ class PrivateRowsTest {
     final OwnCaches caches = new OwnCaches();
 
     @Test
-    void featuresAreCoveredUnlessTheyAreStandardised() throws IOException {
+    void featuresOfTextsAreCovered() throws IOException {
         List<CsvTexts> both = List.of(texts(1), texts(0));
         PretrainedModel bert = TinyModels.model("bert");
-        assertNamed("call standardised(false)", both, texts -> on(new Features(texts, bert)));
         assertCovered(both, texts -> on(new Features(texts, bert).standardised(false)));
+        assertCovered(
+                both, texts -> on(new Features(texts, bert).standardised(false)).partition(new Iid()));
+        Experiment standardised = on(new Features(both.get(0), bert)).trainWith(new DpSgd(1, 1));
+        try (Run run = standardised.run(0)) {
+            assertTrue(
+                    run.value("epsilon") > 0 && run.value("epsilon") < 100, "the scale costs " + run.value("epsilon"));
+        }
     }
 
     @Tag("long")
     @Test
-    void photosAreCoveredIfTheirSizeIsChosen() throws IOException {
+    void photosAreCoveredWhateverTheirSizes() throws IOException {
         List<ImageFolder> both = List.of(photos(1), photos(0));
         PretrainedModel resNet = TinyModels.model("resnet-basic");
         Function<ImageFolder, Experiment> raw =
                 photos -> on(new Features(photos, resNet).imageSize(48).standardised(false));
-        assertNamed("call size(pixels)", both, raw);
-        assertCovered(both, photos -> raw.apply(photos.size(48)));
-        assertContains(
-                "call size(pixels)",
-                said(alone(Experiment.complete(2)
-                        .data(both.get(0))
-                        .model(new PretrainedResNet(resNet).size(48).frozenStages(2)))));
+        assertCovered(both, raw);
+        assertCovered(both, photos -> raw.apply(photos).partition(new Iid()));
+        assertCovered(both, photos -> Experiment.complete(2)
+                .data(photos)
+                .model(new PretrainedResNet(resNet).size(48).frozenStages(2)));
     }
 
     @Test
-    void loraCoversAClientButNoText() throws IOException {
+    void loraCoversATextAndAClient() throws IOException {
         List<CsvTexts> both = List.of(texts(1), texts(0));
         Lora lora = new Lora(PretrainedModel.of(Path.of("src/test/resources/language/tied")))
                 .layers(1)
                 .context(16)
                 .testTokens(16);
-        double[] moved = assertNamed("Lora's passages", both, texts -> Experiment.complete(2)
-                .data(texts)
-                .model(lora));
-        assertEquals(0, moved[1], ROUNDING);
+        assertCovered(both, texts -> Experiment.complete(2).data(texts).model(lora));
         assertFalse(
                 said(Experiment.federated(2, 2).data(both.get(0)).model(lora).algorithm(new DpFedAvg(0.1, 1, 1)))
                         .contains("warning"));
-    }
-
-    private static <T> double[] assertNamed(String step, List<T> both, Function<T, Experiment> route) {
-        double[] moved = moved(both, route);
-        assertTrue(moved[0] + moved[1] > 1 + ROUNDING, moved[0] + " and " + moved[1]);
-        assertContains(step, said(alone(route.apply(both.get(0)))));
-        return moved;
     }
 
     private static <T> void assertCovered(List<T> both, Function<T, Experiment> route) {
