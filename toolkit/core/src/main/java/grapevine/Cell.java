@@ -207,7 +207,7 @@ final class Cell implements RunQueue.Group<Job> {
         Learning learning = experiment.setup().learning();
         return learning instanceof FromData from
                 ? List.of(
-                        from.data(),
+                        from.read(),
                         from.encoder(),
                         from.partition().checksum(),
                         experiment.setup().hasSecretNoise())

@@ -51,7 +51,7 @@ class PlanContentsTest {
     }
 
     private static List<String> rareWords(Source sample) {
-        return PeerSetups.of(study(sample)).rareWords();
+        return PeerSetups.ofSample(study(sample)).rareWords();
     }
 
     @Test
@@ -76,7 +76,7 @@ class PlanContentsTest {
                 "outcome: 2 classes, \"ill\", \"well\"",
                 "marks for a missing value: \"-9\"",
                 "corrections in ward: \"Ost\", \"east\"");
-        assertEquals(expected, PeerSetups.of(study).carried());
+        assertEquals(expected, PeerSetups.ofSample(study).carried());
         assertEquals(expected, planOf(study, folder).carried());
     }
 
@@ -86,7 +86,7 @@ class PlanContentsTest {
 
     @Test
     void aPlanListsItsWordsSorted() {
-        for (PeerSetup setup : List.of(planOf(study(wards()), folder), PeerSetups.of(study(wards()))))
+        for (PeerSetup setup : List.of(planOf(study(wards()), folder), PeerSetups.ofSample(study(wards()))))
             assertEquals(
                     "word: 3 words, \"east\", \"north\", \"west\"; the most frequent is \"west\"",
                     setup.carried().get(0));
@@ -95,7 +95,8 @@ class PlanContentsTest {
     @Test
     void aPlanOfAnOwnBlockOrOfRelease040KeepsTheOrderOfTheWordsAndSaysSo() {
         Experiment own = study(wards()).model(new Experts(2, 4, 2));
-        for (PeerSetup setup : List.of(planOf(own, folder), PeerSetups.of(own), earlierPlanOf(study(wards()), folder)))
+        for (PeerSetup setup :
+                List.of(planOf(own, folder), PeerSetups.ofSample(own), earlierPlanOf(study(wards()), folder)))
             assertEquals(
                     "word: 3 words, \"west\", \"east\", \"north\"; the most frequent is \"west\"; their order can give"
                             + " away the sample's first rows",
@@ -126,8 +127,8 @@ class PlanContentsTest {
     void tasksAndPublicDataCarryNothing() {
         for (Experiment open :
                 List.of(Experiment.complete(2), Experiment.complete(2).consensusOnly())) {
-            assertEquals(List.of(), PeerSetups.of(open).carried());
-            assertEquals(List.of(), PeerSetups.of(open).rareWords());
+            assertEquals(List.of(), PeerSetups.ofSample(open).carried());
+            assertEquals(List.of(), PeerSetups.ofSample(open).rareWords());
         }
     }
 
@@ -136,7 +137,7 @@ class PlanContentsTest {
         for (int visits : new int[] {3, 10}) {
             Csv sample = sample(40 * visits, k -> "Patient " + k % 40).words("word");
             assertTrue(rareWords(sample).get(0).contains("40 of them occur in at most " + visits + " of"));
-            assertTrue(PeerSetups.of(study(sample))
+            assertTrue(PeerSetups.ofSample(study(sample))
                     .carried()
                     .get(0)
                     .matches("word: 40 words, (\"Patient \\d+\"[,;] ){40}the most .*"));
@@ -186,7 +187,8 @@ class PlanContentsTest {
         assertTrue(TrainedModel.load(file, block)
                 .toString()
                 .endsWith("; epsilon 1.24 at delta 1.0E-5 for the examples of its own site\nNot this."));
-        assertTrue(PeerSetups.of(study.startFrom(file)).carried().toString().contains("start weights"));
+        assertTrue(
+                PeerSetups.ofSample(study.startFrom(file)).carried().toString().contains("start weights"));
         try (Run simulated = study.startFrom(file).run(1)) {
             assertEquals(OptionalDouble.empty(), simulated.model().epsilon());
             assertFalse(Files.readString(simulated.model().save(folder.resolve("other.safetensors")), ISO_8859_1)

@@ -75,7 +75,7 @@ public record Measurement(
 
     /** The lowest number over clients; NaN if the metric was not measured. */
     public double min(String metric) {
-        return Arrays.stream(counted(metric)).min().orElse(Double.NaN);
+        return Arrays.stream(ofClients(metric)).min().orElse(Double.NaN);
     }
 
     /** The highest number over clients; NaN if the metric was not measured. */

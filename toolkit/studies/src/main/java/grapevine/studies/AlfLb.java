@@ -208,7 +208,7 @@ public record AlfLb(
                     layers > 0 ? 8 : Steps.MEASUREMENTS,
                     () -> training.biases(adapted(training.biases(), training.step(examples), n.incrementAndGet())),
                     t -> measured(t, training.scores(), loads.get()));
-            var description = ModelDescription.of(null, network, source).get();
+            var description = ModelDescription.of(null, network, source, true).get();
             return new BalancedExperts(
                     mixture, network, training.model(), description, loads.get(), training.biases(), history);
         }

@@ -102,7 +102,7 @@ public record Gbnn(Source data, int units, double shrinkage, boolean boosted, bo
                     "Gbnn needs data with classes or targets, got the masks of " + set.name());
         GbnnTraining training = new GbnnTraining(this, set, seed);
         History history = boosted ? training.inGroups(steps) : training.atOnce(steps);
-        var description = ModelDescription.of(null, () -> BoostedNetwork.block(1, 1), source);
+        var description = ModelDescription.of(null, () -> BoostedNetwork.block(1, 1), source, true);
         return new BoostedNetwork(training.groups, training.intercept, units, description, history);
     }
 }

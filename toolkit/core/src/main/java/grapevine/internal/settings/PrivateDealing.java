@@ -29,6 +29,13 @@ final class PrivateDealing {
                 || (partition instanceof SharedExamples shared && Double.isInfinite(shared.alpha())));
     }
 
+    /** Whether the examples have one target, which a noisy estimate has scaled. */
+    static boolean hasScaledTarget(Dataset data) {
+        return data.numeric()
+                && data.train().targetWidth() == 1
+                && !data.metadata().exposure().estimates().isEmpty();
+    }
+
     /**
      * The positions of each client's examples.
      *
@@ -39,7 +46,7 @@ final class PrivateDealing {
         Samples train = data.train();
         int classes = !readsClasses(partition)
                 ? 1
-                : data.numeric() ? RANGES : data.classes().size();
+                : hasScaledTarget(data) ? RANGES : data.classes().size();
         // Clients that draw a fixed number of stand-ins need about as many as there are examples.
         double wanted = partition instanceof SharedExamples
                 ? Math.pow(2, Math.rint(2 * Math.log(train.size()) / Math.log(2)) / 2)
@@ -71,8 +78,7 @@ final class PrivateDealing {
     /** The usual ranges of a target follow all examples, so these are the deciles of the normal distribution. */
     private static int classOf(Dataset data, int example) {
         Samples train = data.train();
-        if (!data.numeric()) return train.labels()[example];
-        return (int) Math.min(
-                RANGES - 1, RANGES * Erf.erfc(-train.targets()[example * train.targetWidth()] / Math.sqrt(2)) / 2);
+        if (!hasScaledTarget(data)) return train.labels()[example];
+        return (int) Math.min(RANGES - 1, RANGES * Erf.erfc(-train.targets()[example] / Math.sqrt(2)) / 2);
     }
 }

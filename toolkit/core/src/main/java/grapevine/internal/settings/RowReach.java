@@ -113,12 +113,11 @@ public final class RowReach {
         boolean unlabelled = origin instanceof TextFiles
                 || (origin instanceof CsvTexts texts && texts.table().label() == null);
         boolean standIns = data.masked()
+                || (data.numeric() && !PrivateDealing.hasScaledTarget(data))
                 || data.metadata().labelSpace() != null
                 || (unlabelled && !data.classes().equals(data.clients()));
         boolean read = from.dealsByHash() && PrivateDealing.readsClasses(from.partition());
-        if (standIns
-                && !(origin instanceof Given)
-                && (read || (unlabelled && from.encoder().isEmpty())))
+        if (standIns && (read || (unlabelled && from.encoder().isEmpty())))
             unbounded(
                     "the data have no classes of their own, and those that stand in follow all rows; give them labels, or deal them by new Iid()");
         if (standIns

@@ -20,6 +20,7 @@ import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -91,8 +92,9 @@ final class TestRows {
     EncodedTable.Rows encoded(TableEncoding encoding, Schema schema, EncodedTable.Rows train, LongConsumer room) {
         List<ColumnEncoding> trained = Stream.concat(Stream.of(schema.label.encoding), encoding.columns().stream())
                 .toList();
-        Map<String, TrainingRange> ranges =
-                FeatureRanges.of(train.features, encoding.rowWidth()).byColumn(encoding, List.of());
+        Map<String, TrainingRange> ranges = encoding.bound() > 0
+                ? exactRanges(schema)
+                : FeatureRanges.of(train.features, encoding.rowWidth()).byColumn(encoding, List.of());
         long[] rows = {0};
         List<EncodedTable.Rows> parts = each(encoding.columnNames(), trained, (table, notes) -> {
             rows[0] += table.rows();
@@ -114,6 +116,17 @@ final class TestRows {
                         .filter(part -> placed)
                         .flatMapToDouble(part -> Arrays.stream(part.clients).asDoubleStream())
                         .toArray());
+    }
+
+    /** Features that are cut off do not show the ranges of their columns. */
+    private static Map<String, TrainingRange> exactRanges(Schema schema) {
+        Map<String, TrainingRange> ranges = new HashMap<>();
+        for (TypedColumn column : schema.features) {
+            var known = Arrays.stream(column.values).filter(Double::isFinite).summaryStatistics();
+            if (!column.isWords())
+                ranges.put(column.encoding.name(), new TrainingRange(known.getMin(), known.getMax()));
+        }
+        return ranges;
     }
 
     private EncodedTable.Rows encoded(
