@@ -225,7 +225,7 @@ public final class Judgement implements Drawable {
         return data.ratios;
     }
 
-    /** The call that runs a contender, with its tuned hyperparameter. */
+    /** The call that runs a contender, with its tuned hyperparameter, and with "..." for what it quotes of your files. */
     public String code(Role role) {
         return side(role).code;
     }

@@ -825,7 +825,8 @@ public final class Run implements AutoCloseable, Drawable {
     /**
      * Repeats the run shown in a PNG, PDF or SVG that {@code run.chart().save(path)} wrote. The numbers are the same:
      * bit for bit on the same system and processor, and up to rounding elsewhere. It prints which versions differ from
-     * the picture's, and how near the final numbers came. Other data files are rejected.
+     * the picture's, and how near the final numbers came. It needs the user's files, unchanged, beside the picture or in
+     * the current folder, and for a private run on them also the secret of its noise.
      *
      * <p>A figure of several panels can be repeated only if all of them show the same runs. Between Windows and Linux,
      * MXNet draws other initial weights from the same seed, so its pictures are reported as different.

@@ -378,16 +378,18 @@ class MeasuredNetworksTest {
 
     @Test
     @Tag("slow")
-    void savedRunsAndPicturesNeedNoFileAndPrintNoValues() throws IOException {
+    void picturesRepeatBesideTheFilesAndSavedRunsNeedNoneAndPrintNoValues() throws IOException {
         Experiment experiment = measured("c", "a", "b");
+        try (Run run = experiment.run(4)) {
+            assertEquals(
+                    run.history().last().time(),
+                    last(Run.from(run.chart().save(folder.resolve("a.png")))).time());
+        }
         Files.delete(folder.resolve("m.csv"));
         file("t.csv", "edited");
         try (Run run = experiment.run(1).save(folder.resolve("a.run"))) {
             double time = run.run(3).history().last().time();
             assertEquals(time, last(Run.resume(folder.resolve("a.run")).run(3)).time());
-            assertEquals(
-                    time,
-                    last(Run.from(run.chart().save(folder.resolve("a.png")))).time());
         }
         assertTrue(
                 experiment

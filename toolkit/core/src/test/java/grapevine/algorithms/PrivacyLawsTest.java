@@ -8,6 +8,7 @@ import grapevine.Experiment;
 import grapevine.Run;
 import grapevine.core.Algorithm;
 import grapevine.data.Dataset;
+import grapevine.data.Drawn;
 import grapevine.data.Samples;
 import grapevine.privacy.DpSgd;
 import java.util.ArrayList;
@@ -24,6 +25,14 @@ class PrivacyLawsTest {
 
     /** The noise has the deviation 1, and the clipped gradients vanish beside it in rounding. */
     private static final DpSgd ONLY_NOISE = new DpSgd(1e-15, 1e15);
+
+    /** Synthetic data are public, so runs on any of them draw the same noise. */
+    record RandomRows(long seed) implements Drawn {
+        @Override
+        public Dataset draw() {
+            return data(seed);
+        }
+    }
 
     private static Dataset data(long seed) {
         Random random = new Random(seed);
@@ -49,7 +58,7 @@ class PrivacyLawsTest {
                     .trainWith(ONLY_NOISE);
             List<double[][]> models = new ArrayList<>();
             for (int seed = 1; seed <= 2; seed++)
-                try (Run run = experiment.data(data(seed)).run(3)) {
+                try (Run run = experiment.data(new RandomRows(seed)).run(3)) {
                     assertTrue(run.value("maxEpsilon") > 0, name);
                     models.add(run.models());
                 } catch (IllegalArgumentException refusal) {

@@ -204,7 +204,12 @@ enum CorrectedRule {
             "an exchange of a shipped algorithm was computed when it ended, and its duration was predicted",
             setup -> !isOwn(setup)
                     && setup.timing().clocks() != null
-                    && Durations.chosen(setup.timing(), setup.channel()));
+                    && Durations.chosen(setup.timing(), setup.channel())),
+    SEEDED_NOISE(
+            7,
+            "",
+            "the noise of a private run followed from its seed, so others could recompute it",
+            Setup::hasSecretNoise);
 
     private final int correctedIn;
     private final String oldSwitch;

@@ -26,6 +26,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -63,7 +64,7 @@ public record SealedText(List<Input> files, String nonce, String text) {
     }
 
     /** Seals a text with files, which are listed under the path by which the user has named them or their folder. */
-    public static SealedText withFiles(String text, Map<Path, List<Path>> files) {
+    public static SealedText withFiles(String text, Map<Path, Set<Path>> files) {
         List<Input> inputs = new ArrayList<>();
         StringBuilder key = new StringBuilder();
         files.forEach((named, within) -> {
@@ -128,17 +129,18 @@ public record SealedText(List<Input> files, String nonce, String text) {
         return input.checksums.stream().map(found::get);
     }
 
-    /** The SHA-256 of a file without its carriage returns, which Git may add, or of the names of a folder's folders. */
+    /** The SHA-256 of a file without its carriage returns, which Git may add, or of the names and sizes of a folder's files. */
     private static String digest(Path file) {
         MessageDigest digest = DigestUtils.getSha256Digest();
         try {
             if (Files.isDirectory(file))
-                try (Stream<Path> entries = Files.list(file)) {
-                    entries.filter(Files::isDirectory)
-                            .map(FileTree::name)
-                            .filter(name -> !FileTree.isHidden(name))
+                try (Stream<Path> entries = Files.walk(file, FileVisitOption.FOLLOW_LINKS)) {
+                    entries.filter(Files::isRegularFile)
+                            .map(entry -> FileTree.below(file, entry) + " "
+                                    + entry.toFile().length() + "\n")
+                            .filter(line -> Stream.of(line.split("/", -1)).noneMatch(FileTree::isHidden))
                             .sorted()
-                            .forEach(name -> DigestUtils.updateDigest(digest, name + "/"));
+                            .forEach(line -> DigestUtils.updateDigest(digest, line));
                 }
             else
                 try (InputStream in = Files.newInputStream(file)) {

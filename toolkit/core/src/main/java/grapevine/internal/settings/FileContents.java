@@ -5,32 +5,49 @@ import grapevine.channel.AvailabilityTrace;
 import grapevine.channel.LinkMatrix;
 import grapevine.core.Records;
 import grapevine.data.Csv;
+import grapevine.data.CsvTexts;
+import grapevine.data.Npz;
+import grapevine.data.Source;
 import grapevine.data.TableSource;
+import grapevine.data.TextFiles;
 import grapevine.data.internal.formats.FileTree;
 import grapevine.data.internal.tables.loading.SiteFiles;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
 import grapevine.graph.internal.GraphFile;
 import grapevine.internal.code.Text;
+import grapevine.internal.sources.PublicSources;
+import grapevine.metrics.ClassificationScores;
+import grapevine.training.ClassWeights;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Finds what settings hold of the contents of the user's files: the options of a table, which quote its columns and
- * cells, the names of clients, and the graphs, matrices and traces that were read.
+ * cells, the names of clients and classes, and the graphs, matrices and traces that were read.
  */
 public final class FileContents {
     private static final Pattern LITERAL = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*+)\"");
     private static final Pattern READ = Pattern.compile("\\bread(?:Directed)?\\((?:Path\\.of\\()?" + LITERAL);
+
+    private static final Set<Class<?>> QUOTING = Set.of(
+            Csv.class,
+            CsvTexts.class,
+            TableSource.class,
+            TextFiles.class,
+            Npz.class,
+            ClassWeights.class,
+            ClassificationScores.class);
 
     private FileContents() {}
 
@@ -47,28 +64,32 @@ public final class FileContents {
         return value instanceof Topology || value instanceof LinkMatrix || value instanceof AvailabilityTrace;
     }
 
-    private static Stream<?> clientNames(Object value) {
-        return isNetwork(value) ? ((List<?>) Records.components((Record) value).get("names")).stream() : Stream.empty();
+    /** The words in a part of the settings that may be those of a file. */
+    private static Stream<?> words(Object part) {
+        if (isNetwork(part)) return ((List<?>) Records.components((Record) part).get("names")).stream();
+        return QUOTING.contains(part.getClass()) ? within(part).filter(String.class::isInstance) : Stream.empty();
     }
 
     /** The files whose contents are in these settings, by the path that names them or their folder. */
-    public static Map<Path, List<Path>> files(List<Setup> setups) {
-        Map<Path, List<Path>> files = new LinkedHashMap<>();
-        for (Object part : within(setups).distinct().toList()) {
-            if (part instanceof Csv csv) {
-                List<Path> read = new SiteFiles(csv.file(), csv.test(), csv.files(), csv.pairs(), csv.rules()).all();
-                for (Path file : read)
-                    files.computeIfAbsent(isIn(csv.test(), file) ? csv.test() : csv.file(), any -> new ArrayList<>())
-                            .add(file);
-            }
-            readFrom(part).ifPresent(file -> files.put(file, List.of(file)));
-        }
+    public static Map<Path, Set<Path>> files(List<Setup> setups) {
+        Map<Path, Set<Path>> files = new LinkedHashMap<>();
+        BiConsumer<Path, Path> add = (named, file) ->
+                files.computeIfAbsent(named, any -> new LinkedHashSet<>()).add(file);
         for (Setup setup : setups)
-            if (typesNames(setup) && setup.learning() instanceof FromData from)
-                within(from.data())
-                        .filter(Path.class::isInstance)
-                        .forEach(path -> files.putIfAbsent((Path) path, List.of((Path) path)));
+            if (quotesData(setup) && setup.learning() instanceof FromData from) tablesOrPaths(from.data(), add);
+        within(setups).flatMap(part -> readFrom(part).stream()).forEach(file -> add.accept(file, file));
         return files;
+    }
+
+    /** Other files in the folder of a table do not count, so that they may come and go. */
+    private static void tablesOrPaths(Source data, BiConsumer<Path, Path> add) {
+        List<Csv> tables =
+                within(data).filter(Csv.class::isInstance).map(Csv.class::cast).toList();
+        for (Csv csv : tables)
+            for (Path file : new SiteFiles(csv.file(), csv.test(), csv.files(), csv.pairs(), csv.rules()).all())
+                add.accept(isIn(csv.test(), file) ? csv.test() : csv.file(), file);
+        if (tables.isEmpty())
+            within(data).filter(Path.class::isInstance).forEach(path -> add.accept((Path) path, (Path) path));
     }
 
     private static boolean isIn(Path place, Path file) {
@@ -80,25 +101,28 @@ public final class FileContents {
         return call.find() ? Optional.of(Path.of(call.group(1).translateEscapes())) : Optional.empty();
     }
 
-    /** Whether clients have names that no file of a network gave them, and that may be those of the data. */
-    private static boolean typesNames(Setup setup) {
-        return within(setup)
-                .anyMatch(part -> clientNames(part).findAny().isPresent()
-                        && readFrom(part).isEmpty());
+    /** Whether settings have words that no file of a network gave them, and that may be those of the user's data. */
+    private static boolean quotesData(Setup setup) {
+        return setup.learning() instanceof FromData from
+                && !PublicSources.isPublic(from.data())
+                && within(setup)
+                        .anyMatch(part -> part instanceof Csv
+                                || (words(part).findAny().isPresent()
+                                        && readFrom(part).isEmpty()));
     }
 
     /** Whether settings may quote data that have no file. */
     public static boolean quotesMemory(Setup setup) {
-        return within(setup)
-                .anyMatch(part -> part instanceof TableSource || (part instanceof Given && typesNames(setup)));
+        return quotesData(setup)
+                && within(setup).anyMatch(part -> part instanceof TableSource || part instanceof Given);
     }
 
     /** A text about settings for others, without their folders and with "..." for all that it quotes of files. */
     public static String hidden(String text, Setup setup) {
         Set<String> quoted = new HashSet<>();
+        boolean own = quotesData(setup);
         for (Object part : within(setup).toList()) {
-            Stream<?> words = part instanceof Csv || part instanceof TableSource ? within(part) : clientNames(part);
-            words.filter(String.class::isInstance).forEach(word -> quoted.add(Text.of(word)));
+            if (own || readFrom(part).isPresent()) words(part).forEach(word -> quoted.add(Text.of(word)));
             if (part instanceof MixingMatrix matrix
                     && GraphFile.wasRead(matrix.topology().name()))
                 text = text.replace(Text.of(matrix.weights()), "...");

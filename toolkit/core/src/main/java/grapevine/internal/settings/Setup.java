@@ -11,6 +11,7 @@ import grapevine.channel.Timing;
 import grapevine.core.Algorithm;
 import grapevine.core.ClientAlgorithm;
 import grapevine.core.Consensus;
+import grapevine.core.GradientPrivacy;
 import grapevine.core.LocalWork;
 import grapevine.core.LossFunction;
 import grapevine.core.Metric;
@@ -346,11 +347,12 @@ public record Setup(
         return new RandomStreams(seed);
     }
 
-    /** Whether it promises privacy on data that are not public, so that its noise may not follow from the seed. */
+    /** Whether it adds noise to protect data that are not public, so that this noise may not follow from the seed. */
     public boolean hasSecretNoise() {
-        return ForkRules.privacy(this).contains(true)
-                && learning instanceof FromData from
-                && !PublicSources.isPublic(from.data());
+        boolean noisy = (algorithm instanceof NoisyAggregation server && server.noiseMultiplier() > 0)
+                || training.trainWith().stream()
+                        .anyMatch(option -> option instanceof GradientPrivacy rows && rows.noiseMultiplier() > 0);
+        return noisy && learning instanceof FromData from && !PublicSources.isPublic(from.data());
     }
 
     /** The streams of a run whose secret noise has this name. */
