@@ -12,11 +12,13 @@ import ai.djl.nn.Block;
 import ai.djl.nn.SequentialBlock;
 import ai.djl.nn.core.Linear;
 import grapevine.base.internal.NoiseSecret;
+import grapevine.core.Schedule;
 import grapevine.data.Csv;
 import grapevine.data.Dataset;
 import grapevine.data.Digits;
 import grapevine.data.Samples;
 import grapevine.data.WrongLabels;
+import grapevine.fixtures.NotebookCells;
 import grapevine.privacy.DpFedAvg;
 import grapevine.privacy.DpSgd;
 import java.io.IOException;
@@ -34,6 +36,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.correlation.PearsonsCorrelation;
 import org.apache.commons.math3.stat.descriptive.moment.StandardDeviation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -268,6 +271,42 @@ class SecretNoiseTest {
         losses(sweep().on(strangers));
         assertTrue(
                 answers.get(0).contains("on(cluster) needs the secret of your noise on all machines"), answers.get(0));
+    }
+
+    @Test
+    @Tag("slow")
+    void theCodeOfACellKeepsItsNoiseUntilItIsEditedAlsoOnACluster() throws IOException {
+        String cell = "record Slow() implements Schedule { public double factor(int t) { return %s; } }";
+        List<Experiment> typed = new ArrayList<>();
+        try (NotebookCells cells = new NotebookCells()) {
+            for (String factor : List.of("0.5", "0.5", "0.6")) {
+                cells.run(cell.formatted(factor));
+                Experiment own = experiment(false).schedule(cells.value(Schedule.class, "new Slow()"));
+                Sweep sweep = Sweep.of(own).seeds(1, 2);
+                assertEquals(losses(sweep), losses(sweep.on(new Workers(work -> work))));
+                typed.add(own);
+            }
+            assertArrayEquals(typed.get(0).run(2).models(), typed.get(1).run(2).models());
+            assertIndependent(typed.get(1).run(0), typed.get(2).run(0));
+        }
+    }
+
+    @Test
+    void aClaimOnAClusterHasTheLocalNumbers() {
+        Contender[] sides = IntStream.rangeClosed(1, 4)
+                .mapToObj(t -> Contender.of(t + " rounds", experiment(false), t))
+                .toArray(Contender[]::new);
+        Claim claim = Claim.that("it learns")
+                .lowest("loss")
+                .system(sides[0])
+                .rival(sides[1])
+                .control(sides[2])
+                .floor(sides[3])
+                .seeds(1, 2)
+                .untuned();
+        assertArrayEquals(
+                claim.run().values(Judgement.Role.RIVAL),
+                claim.on(new Workers(work -> work)).run().values(Judgement.Role.RIVAL));
     }
 
     @Test

@@ -85,8 +85,10 @@ final class Settings {
     private static JavaSparkContext embedded(SparkConf settings) {
         settings.set("spark.executorEnv.SPARK_SCALA_VERSION", "2.13")
                 .setIfMissing("spark.executorEnv.JAVA_HOME", System.getProperty("java.home"))
-                .set("spark.executorEnv." + NoiseSecret.VARIABLE, NoiseSecret.file().toAbsolutePath().toString())
-.set("spark.executor.extraClassPath", String.join(File.pathSeparator, classPath()))
+                .set(
+                        "spark.executorEnv." + NoiseSecret.VARIABLE,
+                        NoiseSecret.file().toAbsolutePath().toString())
+                .set("spark.executor.extraClassPath", String.join(File.pathSeparator, classPath()))
                 .setIfMissing("spark.executor.extraJavaOptions", OPTIONS)
                 .set("spark.authenticate", "true") // other users of this machine can reach its ports
                 .set("spark.authenticate.secret", UUID.randomUUID().toString());

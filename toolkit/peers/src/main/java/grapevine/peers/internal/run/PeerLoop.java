@@ -1,9 +1,9 @@
 package grapevine.peers.internal.run;
 
-import grapevine.base.internal.NoiseSecret;
 import static grapevine.core.Records.require;
 
 import ai.djl.ndarray.NDList;
+import grapevine.base.internal.NoiseSecret;
 import grapevine.base.internal.stored.Added;
 import grapevine.base.internal.stored.Persistent;
 import grapevine.core.History;

@@ -1,15 +1,14 @@
 package grapevine.peers.internal.wire;
 
-import grapevine.base.internal.files.FileAccess;
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.files.FileAccess;
 import grapevine.core.Quoted;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HexFormat;
 import java.util.List;
 import org.zeromq.ZMQ;
