@@ -15,13 +15,18 @@ import grapevine.Results;
 import grapevine.Sweep;
 import grapevine.algorithms.GradientTracking;
 import grapevine.algorithms.LocalOnly;
+import grapevine.base.internal.NoiseSecret;
+import grapevine.data.Digits;
+import grapevine.privacy.DpSgd;
 import grapevine.tasks.Quadratic;
 import java.net.InetAddress;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Sweeps on a Spark in this process, and on its embedded cluster, whose executors are processes of their own. */
 class SparkClusterTest {
@@ -76,6 +81,24 @@ class SparkClusterTest {
                 .run();
         assertTrue(answers[0] >= 4 * (3 + 2), "Spark tunes and runs each contender: " + answers[0]);
         assertEquals(claim.run().table().printAll(), there.table().printAll());
+    }
+
+    @Test
+    @Tag("long")
+    void theEmbeddedClusterDrawsTheSecretNoiseOfThisProcess(@TempDir Path folder) {
+        System.setProperty(NoiseSecret.PROPERTY, folder.resolve("secret").toString());
+        try {
+            Sweep sweep = Sweep.of(Experiment.ring(3)
+                            .data(new Digits(90, 30, 0).load())
+                            .model("softmax")
+                            .trainWith(new DpSgd(1, 1)))
+                    .seeds(0, 1);
+            Results there = sweep.on(Cluster.spark("local-cluster[1,1,1024]")).run(3);
+            assertEquals(
+                    sweep.run(3).table("loss").printAll(), there.table("loss").printAll());
+        } finally {
+            System.clearProperty(NoiseSecret.PROPERTY);
+        }
     }
 
     @Test
