@@ -389,11 +389,12 @@ public record Setup(
         return new RandomStreams(seed);
     }
 
-    /** Whether it promises privacy on data that are not public, so that its noise may not follow from the seed. */
+    /** Whether it adds noise to protect data that are not public, so that this noise may not follow from the seed. */
     public boolean hasSecretNoise() {
-        return ForkRules.privacy(this).contains(true)
-                && learning instanceof FromData from
-                && !PublicSources.isPublic(from.data());
+        boolean noisy = (algorithm instanceof NoisyAggregation server && server.noiseMultiplier() > 0)
+                || training.trainWith().stream()
+                        .anyMatch(option -> option instanceof GradientPrivacy rows && rows.noiseMultiplier() > 0);
+        return noisy && learning instanceof FromData from && !PublicSources.isPublic(from.data());
     }
 
     /** The streams of a run whose secret noise has this name. */
