@@ -213,6 +213,16 @@ class FilesForOthersTest {
                         Base64.getEncoder().encodeToString(secret))));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"rows private", "clients private"})
+    void aPrivateModelHoldsTheLayoutButNoValueOfASingleRow(String kind) throws IOException {
+        Csv withBob = new Csv(inputs.resolve("table.csv"), "qzxIll").clients("qzxSite");
+
+        experiment(kind).data(withBob).run(2).model().save(out.resolve("model.safetensors"));
+
+        assertEquals(List.of("qzxPay in model.safetensors"), found(List.of("qzxPay", "qzxBob", "987654", "9.8765")));
+    }
+
     @Test
     void aFigureOfAPrivateRunHoldsNoFinalNumberThatItDoesNotDraw() throws IOException {
         Run run = experiment("rows private").run(2);

@@ -4,6 +4,7 @@ import static grapevine.core.Records.require;
 
 import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Block;
+import grapevine.base.internal.files.FileAccess;
 import grapevine.base.internal.files.FileNames;
 import grapevine.charts.internal.card.Cards;
 import grapevine.data.Csv;
@@ -414,9 +415,13 @@ public final class TrainedModel {
     public Path save(Path path) {
         require(path != null, "save(path) needs a file, got null");
         try {
+            String config = AdapterFolder.isPeftName(path) && predictor.block().get() instanceof AdaptedModel language
+                    ? language.adapterConfig()
+                    : null;
+            if (config != null && FileAccess.isReadOnly(AdapterFolder.config(path)))
+                throw new IOException("the settings beside it are read-only");
             ModelFile.write(path, predictor);
-            if (AdapterFolder.isPeftName(path) && predictor.block().get() instanceof AdaptedModel language)
-                AdapterFolder.writeConfig(path, language.adapterConfig());
+            if (config != null) AdapterFolder.writeConfig(path, config);
             return path;
         } catch (IOException e) {
             throw new UncheckedIOException("save(path) needs a place that can be written, got " + path + ": " + e, e);

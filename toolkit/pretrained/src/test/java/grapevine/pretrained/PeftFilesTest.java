@@ -3,21 +3,27 @@ package grapevine.pretrained;
 import static grapevine.pretrained.TinyModels.assertContains;
 import static grapevine.pretrained.TinyModels.printed;
 import static grapevine.pretrained.TinyModels.refusal;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import grapevine.Experiment;
 import grapevine.Run;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The references come from PEFT, by src/test/python/settings_files.py. */
@@ -118,5 +124,21 @@ class PeftFilesTest {
                 JsonParser.parseString("{peft_type: LORA, task_type: CAUSAL_LM, r: 2, lora_alpha: 32,"
                         + " target_modules: [q_proj, v_proj], layers_to_transform: [1, 2]}"),
                 TinyModels.json(config));
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void savingKeepsThePermissionsOfTheSettingsAndReplacesNothingBesideReadOnlyOnes() throws IOException {
+        configure("plain");
+        byte[] theirs = Files.readAllBytes(weights);
+        try (Run run = start(lora.alpha(32))) {
+            Files.setPosixFilePermissions(config, PosixFilePermissions.fromString("r--------"));
+            assertThrows(UncheckedIOException.class, () -> run.model().save(weights));
+            assertArrayEquals(theirs, Files.readAllBytes(weights));
+
+            Files.setPosixFilePermissions(config, PosixFilePermissions.fromString("rw-------"));
+            printed(() -> run.model().save(weights));
+        }
+        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(config)));
     }
 }

@@ -3,12 +3,12 @@ package grapevine.inference.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import grapevine.base.internal.UserNotes;
-import grapevine.base.internal.files.HeldFiles;
 import grapevine.core.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 
 /** The two files in which the library PEFT keeps the adapters of a language model. */
@@ -27,14 +27,13 @@ public final class AdapterFolder {
         return weights.endsWith(WEIGHTS);
     }
 
-    /** Writes the settings beside the weights. Other settings that lie there are renamed, with a note. */
+    /** Writes the settings beside the weights. Other settings that lie there are kept under another name, with a note. */
     public static void writeConfig(Path weights, String json) throws IOException {
         Path config = config(weights);
         byte[] bytes = json.getBytes(UTF_8);
         if (Files.isRegularFile(config)) {
             if (Files.size(config) == bytes.length && Arrays.equals(bytes, Files.readAllBytes(config))) return;
-            Path kept = unused(config);
-            HeldFiles.move(config, kept);
+            Path kept = Files.copy(config, unused(config), StandardCopyOption.COPY_ATTRIBUTES);
             UserNotes.print(config + " had other contents; they are kept as " + kept.getFileName());
         }
         WholeFile.write(config, beside -> Files.write(beside, bytes));

@@ -385,7 +385,7 @@ public final class Runner implements AutoCloseable {
     /** Null unless the run is private and its noise is secret, which it is for a user's data. */
     private SpentPrivacy spent(FromData from) {
         return loop.privacy()
-                .filter(any -> from.rules().privacy() != null)
+                .filter(any -> from.isProtected())
                 .map(ledger -> new SpentPrivacy(
                         Double.toString(ledger.worst()),
                         ledger.delta(),

@@ -133,6 +133,7 @@ public final class RunNoise {
                 data.metadata().pretrained(),
                 () -> Memory.recall(features, List.of(RunNoise.class), () -> sha256(features)));
         return hash
+                + data.metadata().featureScales()
                 + sha256(train.targets())
                 + DigestUtils.sha256Hex(train.masks())
                 + DigestUtils.sha256Hex(Arrays.toString(train.labels()) + Arrays.toString(train.subjects()));

@@ -52,7 +52,7 @@ public record Metadata(
         @Added LabelSpace labelSpace,
         @Added("[]") List<Long> hashes,
         @Added("[]") List<Long> groupHashes,
-        @Added Exposure exposure,
+        @Added("{examples: 1, replaces: false, clients: 1, estimates: [], delta: 0, causes: []}") Exposure exposure,
         @Transient List<SourceInputs> inputs) {
     /** Nothing is known. */
     public static final Metadata NONE = new Metadata(

@@ -91,7 +91,9 @@ public final class PrivacyLedger implements Metric {
 
     /** A sentence on why epsilon is infinite, unless it is finite or the run has no noise. */
     public Optional<String> why() {
-        return exposure.why();
+        boolean exact = noiseMultiplier > 0
+                && uses.stream().anyMatch(use -> use.sampled() == ALL && use.noiseMultiplier() == 0);
+        return (exact ? exposure.unbounded("its data were prepared without noise; start a new run") : exposure).why();
     }
 
     public double delta() {
@@ -108,11 +110,26 @@ public final class PrivacyLedger implements Metric {
 
     /** Called once a round has succeeded. If it credits the sampling, a round counts for those who were not drawn, too. */
     public void charge(LocalRound round) {
+        chargeEstimates();
         long[] times = uses.get(uses.size() - 1).times();
         if (!wholeClients) round.privacy().taken().forEach((client, gradients) -> times[client] += gradients);
         else
             for (int i = 0; i < times.length; i++)
                 if (sampled < times.length || round.outcome().present(i)) times[i]++;
+    }
+
+    /** Counts the estimates of the preparation, unless that has been done. */
+    private void chargeEstimates() {
+        if (uses.stream().noneMatch(use -> use.sampled() == ALL))
+            for (double noise : exposure.estimates())
+                uses.add(
+                        0,
+                        new PrivacyUse(
+                                noise,
+                                ALL,
+                                LongStream.generate(() -> 1)
+                                        .limit(plan.clients())
+                                        .toArray()));
     }
 
     /** For real peers, whose messages of a round that was not kept have been sent all the same. */
@@ -195,12 +212,7 @@ public final class PrivacyLedger implements Metric {
         for (PrivacyUse use : saved)
             uses.add(new PrivacyUse(
                     use.noiseMultiplier(), use.sampled(), use.times().clone()));
-        if (saved.isEmpty())
-            for (double noise : exposure.estimates())
-                uses.add(new PrivacyUse(
-                        noise,
-                        ALL,
-                        LongStream.generate(() -> 1).limit(plan.clients()).toArray()));
+        if (saved.isEmpty()) chargeEstimates();
         PrivacyUse last = uses.isEmpty() ? null : uses.get(uses.size() - 1);
         if (last == null || last.noiseMultiplier() != noiseMultiplier || last.sampled() != sampled)
             uses.add(new PrivacyUse(noiseMultiplier, sampled, new long[plan.clients()]));

@@ -116,8 +116,8 @@ public final class FederationRounds implements AutoCloseable {
         List<TrainedModel> models = new ArrayList<>();
         for (int i = 0; i < clients.size(); i++) {
             Model model = settings.clients().get(i);
-            ModelDescription description =
-                    ModelDescription.of(model.name(), model.block(), source).get();
+            ModelDescription description = ModelDescription.of(model.name(), model.block(), source, true)
+                    .get();
             Supplier<? extends Block> block = model.name() == null ? model.block() : description::block;
             models.add(new TrainedModel(
                     Predictor.of(description, block, clients.get(i).whole(), Engines.standard())));
