@@ -189,7 +189,11 @@ class PlanContentsTest {
                 .endsWith("; epsilon 1.24 at delta 1.0E-5 for the examples of its own site\nNot this."));
         assertTrue(
                 PeerSetups.ofSample(study.startFrom(file)).carried().toString().contains("start weights"));
-        try (Run simulated = study.startFrom(file).run(1)) {
+        try (Run simulated = Experiment.complete(2)
+                .data(new Csv(rows, "outcome"))
+                .model(block)
+                .startFrom(file)
+                .run(1)) {
             assertEquals(OptionalDouble.empty(), simulated.model().epsilon());
             assertFalse(Files.readString(simulated.model().save(folder.resolve("other.safetensors")), ISO_8859_1)
                     .contains("privacy"));

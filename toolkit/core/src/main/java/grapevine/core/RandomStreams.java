@@ -27,6 +27,11 @@ public record RandomStreams(long seed, Map<String, Function<long[], RandomGenera
         return new SplittableRandom(mixed);
     }
 
+    @Override
+    public String toString() {
+        return "RandomStreams[seed=" + seed + "]";
+    }
+
     /** The finaliser of SplitMix64 (Steele, Lea, Flood, OOPSLA 2014), a bijection that mixes all bits. */
     private static long scramble(long z) {
         z = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;

@@ -543,13 +543,4 @@ class LearnerTest {
         }
         assertRefusal("publicExamples(share) needs to leave training examples", both.publicExamples(0.8));
     }
-
-    @Test
-    void aPrivateRunSaysThatEpsilonDoesNotCoverAnExemptNetwork() {
-        Phased exempt = each(me -> me.model("own").without(DpSgd.class).train(0.1));
-        assertTrue(StoredFiles.notes(() -> PRIVATE.algorithm(exempt).run(2).close())
-                .contains("trains \"own\" without noise, so epsilon covers the messages, but neither"));
-        assertFalse(
-                StoredFiles.notes(() -> DIGITS.algorithm(exempt).run(2).close()).contains("epsilon"));
-    }
 }

@@ -181,7 +181,7 @@ class StoredPeersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"north, what this key has sent without DpSgd", "all-peers, for the examples of every peer"})
+    @CsvSource({"north, what this key has sent without DpSgd", "all-peers, for the examples of every client"})
     void aModelKeepsItsEpsilonAndWhatThatCovers(String name, String covers) throws IOException {
         for (String release : sinceFifth()) {
             TrainedModel model = TrainedModel.load(file(release, name + ".safetensors"));

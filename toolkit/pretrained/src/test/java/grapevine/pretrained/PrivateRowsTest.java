@@ -92,7 +92,7 @@ class PrivateRowsTest {
 
     /** Each client's sum of clipped gradients, in clipping norms. */
     private static double[][] sums(Experiment experiment) {
-        List<int[]> shares = experiment.partition();
+        List<int[]> shares = alone(experiment).partition();
         try (Run run = alone(experiment).run(0)) {
             double[][] sums = run.models(), after = run.run(1).models();
             for (int i = 0; i < sums.length; i++)

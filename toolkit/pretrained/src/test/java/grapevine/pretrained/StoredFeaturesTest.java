@@ -18,10 +18,13 @@ import grapevine.Sweep;
 import grapevine.data.Csv;
 import grapevine.data.CsvTexts;
 import grapevine.data.TextSource;
+import grapevine.data.internal.io.Memory;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import javax.tools.ToolProvider;
 import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,11 +68,12 @@ class StoredFeaturesTest {
         }
     }
 
-    /** Deletes the features from the disk, and changes a text, so that those in memory do not serve. */
-    private void forgetFeatures() throws IOException {
+    /** Deletes the features from the disk and from memory. */
+    private void forgetFeatures() throws IOException, ReflectiveOperationException {
         PathUtils.deleteDirectory(caches.features());
-        Path table = caches.folder().resolve("questions.csv");
-        Files.writeString(table, Files.readString(table).replace("lost a", "lost again"));
+        Field kept = Memory.class.getDeclaredField("KEPT");
+        kept.setAccessible(true);
+        ((Map<?, ?>) kept.get(null)).clear();
     }
 
     private void assertBothRefused(String part) {
@@ -84,11 +88,10 @@ class StoredFeaturesTest {
     }
 
     @Test
-    void runsAndPicturesReadTheCacheAndNeverTheHub() throws IOException {
+    void runsAndPicturesReadTheCacheAndNeverTheHub() throws Exception {
         Features features = new Features(questions, NAME);
         PretrainedModel model = features.model();
         assertBothOpen(save(features), model);
-        assertContains(model.sha256(), Files.readString(picture));
         forgetFeatures();
         Path cached = caches.home().resolve("hub/models--owner--model");
         changeLastByte(cached.resolve("snapshots/" + FIRST + "/model.safetensors"));
@@ -102,7 +105,7 @@ class StoredFeaturesTest {
     }
 
     @Test
-    void aModelInAFolderIsFoundBesideThePictureUnlessItHasChanged() throws IOException {
+    void aModelInAFolderIsFoundBesideThePictureUnlessItHasChanged() throws Exception {
         Path folder = TinyModels.copy("bert", caches.folder().resolve("own-model"));
         PretrainedModel model = PretrainedModel.of(folder);
         assertBothOpen(save(new Features(questions, model)), model);

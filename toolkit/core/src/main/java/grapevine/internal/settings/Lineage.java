@@ -5,6 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import grapevine.base.internal.files.FileLabels;
+import grapevine.base.internal.stored.Added;
 import grapevine.base.internal.stored.Persistent;
 import grapevine.core.Records;
 import grapevine.core.ScheduledAttack;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
  * @param noise names the secret noise of the rounds after them; null: all follows from the seed
  */
 @Persistent(value = "saved runs and pictures", name = "grapevine.Lineage")
-public record Lineage(List<Fork> forks, String noise) {
+public record Lineage(List<Fork> forks, @Added String noise) {
     public static final Lineage NONE = new Lineage(List.of(), null);
 
     /**
@@ -40,7 +41,12 @@ public record Lineage(List<Fork> forks, String noise) {
      * @param noise names the secret noise until then; null: there was none
      */
     public record Fork(
-            int round, String code, String label, Supplier<Setup> before, Supplier<JsonObject> saved, String noise) {}
+            int round,
+            String code,
+            String label,
+            Supplier<Setup> before,
+            Supplier<JsonObject> saved,
+            @Added String noise) {}
 
     public Lineage withNoise(String name) {
         return new Lineage(forks, name);
