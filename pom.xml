@@ -258,7 +258,13 @@
           <configuration>
             <doclint>all,-missing</doclint>
             <sourceFileExcludes>
-              <sourceFileExclude>**/internal/**</sourceFileExclude>
+              <sourceFileExclude>grapevine/*/*/**/*.java</sourceFileExclude> <!-- the machinery -->
+              <sourceFileExclude>grapevine/base/**</sourceFileExclude>
+              <sourceFileExclude>grapevine/checkpoint/**</sourceFileExclude>
+              <sourceFileExclude>grapevine/heap/**</sourceFileExclude>
+              <sourceFileExclude>grapevine/lab/**</sourceFileExclude>
+              <sourceFileExclude>grapevine/machine/**</sourceFileExclude>
+              <sourceFileExclude>grapevine/simulation/**</sourceFileExclude>
             </sourceFileExcludes>
             <!-- Internal types are read as classes: JDK 17 crashes on the source of a type nested in a record that it leaves out. -->
             <additionalOptions>-sourcepath no-sources</additionalOptions>

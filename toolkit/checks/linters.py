@@ -16,15 +16,16 @@ DISABLED = [
     "InlineMeSuggester",  # asks for an annotation that would become a dependency of users' programs
     "ArrayRecordComponent",  # numbers travel as arrays; ArrayEquals still finds those that are compared
 ]
-WITHOUT_NULLS = "grapevine.simulation.internal"  # NullAway checks this package and those below it, except for these classes
+WITHOUT_NULLS = "grapevine.simulation"  # NullAway checks these packages below it, except for these classes
 WITH_NULLS = {
-    "": "OnlineTimes",
-    "cost.": "TrafficTotals",
-    "links.": "DamagedMessages Delivery Links Post RoundLinks",
-    "local.": "Directions LocalStep OptimizerBuffers PrivacyLedger PrivateGradients StepCounts",
-    "network.": "MessageLog",
-    "plan.": "TrainingSettings",
-    "rounds.": "ProtocolRounds ServerActivity Survivors TraceLimits",
+    "clients": "",
+    "cost": "TrafficTotals",
+    "links": "DamagedMessages Delivery Links Post RoundLinks",
+    "local": "Directions LocalStep OptimizerBuffers PrivacyLedger PrivateGradients StepCounts",
+    "network": "MessageLog",
+    "plan": "TrainingSettings",
+    "rounds": "ProtocolRounds ServerActivity Survivors TraceLimits",
+    "state": "",
 }
 
 
@@ -44,8 +45,9 @@ def error_prone(root: Path, files: list[Path]) -> bool:
 def _compiles(root: Path, module: Path, sources: list[Path]) -> bool:
     class_path = os.pathsep.join([f"{module}/target/classes", f"{module}/target/test-classes", libraries(module)])
     opened = [f"--add-opens=jdk.compiler/com.sun.tools.javac.{name}=ALL-UNNAMED" for name in JAVAC_PACKAGES]
-    with_nulls = ",".join(f"{WITHOUT_NULLS}.{package}{name}" for package, names in WITH_NULLS.items() for name in names.split())
-    settings = {"AnnotatedPackages": WITHOUT_NULLS, "UnannotatedClasses": with_nulls}
+    with_nulls = ",".join(f"{WITHOUT_NULLS}.{package}.{name}" for package, names in WITH_NULLS.items() for name in names.split())
+    checked = ",".join(f"{WITHOUT_NULLS}.{package}" for package in WITH_NULLS)
+    settings = {"AnnotatedPackages": checked, "UnannotatedClasses": with_nulls}
     null_away = " ".join(f"-XepOpt:NullAway:{name}={value}" for name, value in settings.items())
     with tempfile.TemporaryDirectory() as classes:
         return passes(

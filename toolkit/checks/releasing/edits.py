@@ -9,8 +9,8 @@ from .repository import Repository, Stop
 
 LAST_RELEASE, BREAKS = "toolkit/checks/last-release.txt", "toolkit/checks/intended-breaks.txt"
 COMPARISON, CHANGELOG = "toolkit/checks/comparison.py", "CHANGELOG.md"
-CORRECTIONS = "toolkit/core/src/main/java/grapevine/internal/stored/Corrections.java"
-VERSION = "toolkit/core/src/main/java/grapevine/internal/Version.java"
+CORRECTIONS = "toolkit/core/src/main/java/grapevine/lab/formats/Corrections.java"
+VERSION = "toolkit/core/src/main/java/grapevine/lab/formats/Version.java"
 CORRECTED = "Results that change"
 GUARDS = [LAST_RELEASE, BREAKS, COMPARISON, "RELEASING.md"]
 

@@ -1,5 +1,5 @@
 // Loads the libraries in torch/lib as the choice of a GPU does, but without asking for a driver.
-var cudaTorch = Class.forName("grapevine.machine.internal.gpu.CudaTorch");
+var cudaTorch = Class.forName("grapevine.machine.gpu.CudaTorch");
 var create = cudaTorch.getDeclaredConstructor(Path.class, String.class);
 var prefer = cudaTorch.getDeclaredMethod("prefer");
 create.setAccessible(true);

@@ -28,7 +28,7 @@ System.out.println("saved, computed " + sweep.saveTo("sweep.json").run(3).comput
 if (Files.exists(Path.of("runs.csv"))) System.out.println("published, computed " + sweep.reuse("runs.csv").run(3).computed());
 else sweep.saveTo("sweep.json").run(3).publish("runs.csv");
 pulled.checkpointEvery(5, "long.run").run(Files.exists(Path.of("long.run")) ? 25 : 20).close();
-samples.forEach((name, code) -> System.out.println("hash " + grapevine.internal.code.CodeHash.ofValues(List.of(code), true).hash()));"""
+samples.forEach((name, code) -> System.out.println("hash " + grapevine.lab.code.CodeHash.ofValues(List.of(code), true).hash()));"""
 
 
 def settings(scale, shift):

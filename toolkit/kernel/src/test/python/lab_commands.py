@@ -483,7 +483,7 @@ class Commands(LabCase):
     def test_exec_goes_on_with_the_named_messages_shift_and_loss_of_a_release(self):
         checkpoint = """
             withOwnCode.get("send-stale").checkpointEvery(3, "checkpoint.run").run(9).close();
-            System.out.println("revision " + grapevine.internal.stored.Corrections.REVISION + ".");
+            System.out.println("revision " + grapevine.lab.formats.Corrections.REVISION + ".");
         """
         for release, revision in ("0.6.0", 4), ("0.7.0", 5):
             with self.subTest(release):

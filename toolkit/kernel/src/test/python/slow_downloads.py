@@ -61,7 +61,7 @@ class Limits(LabCase):
         self.addCleanup(server.server_close)
         self.addCleanup(server.shutdown)
         cells = [
-            f"""import grapevine.data.internal.io.*;
+            f"""import grapevine.data.io.*;
             new Download(new Remote("Data", "none", "", 9, "http://127.0.0.1:{server.server_port}/{name}")).to(Path.of("{name}"));"""
             for name in ("slow", "stalled")
         ]

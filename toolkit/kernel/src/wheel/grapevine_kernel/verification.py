@@ -20,7 +20,7 @@ from .runner import PLACE, UNREADABLE, Runner, error_of, find_notebooks, keep_pl
 
 SHIPPED = ("systems/results/claims", "papers")  # the claims take no time to read
 READS_RESULTS = ("Reproduction", ".reuse(", "%load")  # a folder's other notebooks would only be run for nothing
-VERIFICATION = "grapevine.internal.verify.Verification"
+VERIFICATION = "grapevine.lab.verify.Verification"
 JUDGEMENTS = "grapevine.studies.internal.claims.JudgementChecks"
 ROOM = 1.2  # a subject is begun only if the time left exceeds the longest reading so far by this factor
 LAST_CHANCE = 30  # seconds; with fewer left, no later subject is counted on for an answer

@@ -1,15 +1,15 @@
 package grapevine;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import grapevine.Judgement.Role;
-import grapevine.base.internal.files.FileNames;
-import grapevine.core.Quoted;
-import grapevine.core.Records;
-import grapevine.core.internal.ColumnNames;
-import grapevine.internal.Arguments;
-import grapevine.internal.report.Goal;
-import grapevine.internal.saving.PublishedRuns;
+import grapevine.base.Quoted;
+import grapevine.base.Records;
+import grapevine.base.files.FileNames;
+import grapevine.core.text.ColumnNames;
+import grapevine.lab.report.Goal;
+import grapevine.lab.setup.Arguments;
+import grapevine.lab.store.PublishedRuns;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;

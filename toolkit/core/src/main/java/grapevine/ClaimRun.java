@@ -1,19 +1,19 @@
 package grapevine;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.core.Quoted;
-import grapevine.core.Records;
+import grapevine.base.Quoted;
+import grapevine.base.Records;
 import grapevine.core.Subject;
-import grapevine.internal.keys.StoredKey;
-import grapevine.internal.saving.DataIdentity;
-import grapevine.internal.saving.FirstRounds;
-import grapevine.internal.saving.JobContents;
-import grapevine.internal.saving.PublishedRuns;
-import grapevine.internal.saving.ReuseCheck;
-import grapevine.internal.saving.RunQueue;
-import grapevine.internal.saving.SavedRuns;
-import grapevine.internal.verify.ClaimRunCheck;
+import grapevine.lab.keys.StoredKey;
+import grapevine.lab.store.DataIdentity;
+import grapevine.lab.store.FirstRounds;
+import grapevine.lab.store.JobContents;
+import grapevine.lab.store.PublishedRuns;
+import grapevine.lab.store.ReuseCheck;
+import grapevine.lab.store.RunQueue;
+import grapevine.lab.store.SavedRuns;
+import grapevine.lab.verify.ClaimRunCheck;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -1,8 +1,8 @@
 package grapevine;
 
-import grapevine.base.internal.files.FileNames;
-import grapevine.internal.Arguments;
-import grapevine.internal.jobs.SparkModule;
+import grapevine.base.files.FileNames;
+import grapevine.lab.clusters.SparkModule;
+import grapevine.lab.setup.Arguments;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BiConsumer;

@@ -1,21 +1,21 @@
 package grapevine;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
+import grapevine.base.Quoted;
+import grapevine.base.Records;
 import grapevine.core.LocalWork;
-import grapevine.core.Quoted;
-import grapevine.core.Records;
-import grapevine.core.internal.TargetCost;
+import grapevine.core.measures.TargetCost;
 import grapevine.data.Source;
-import grapevine.internal.Arguments;
-import grapevine.internal.keys.KeyInputs;
-import grapevine.internal.keys.StoredKey;
-import grapevine.internal.saving.DataIdentity;
-import grapevine.internal.saving.PublishedRuns;
-import grapevine.internal.saving.RunIdentity;
-import grapevine.internal.settings.FileContents;
-import grapevine.internal.settings.FromData;
-import grapevine.internal.settings.Setup;
+import grapevine.lab.keys.KeyInputs;
+import grapevine.lab.keys.StoredKey;
+import grapevine.lab.setup.Arguments;
+import grapevine.lab.setup.FileContents;
+import grapevine.lab.setup.FromData;
+import grapevine.lab.setup.Setup;
+import grapevine.lab.store.DataIdentity;
+import grapevine.lab.store.PublishedRuns;
+import grapevine.lab.store.RunIdentity;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

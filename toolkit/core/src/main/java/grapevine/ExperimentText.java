@@ -1,12 +1,12 @@
 package grapevine;
 
-import grapevine.core.Records;
+import grapevine.base.Records;
 import grapevine.data.Source;
 import grapevine.graph.Topology;
-import grapevine.internal.code.Text;
-import grapevine.internal.settings.Choice;
-import grapevine.internal.settings.FromData;
-import grapevine.internal.settings.Setup;
+import grapevine.lab.code.Text;
+import grapevine.lab.setup.Choice;
+import grapevine.lab.setup.FromData;
+import grapevine.lab.setup.Setup;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;

@@ -1,18 +1,18 @@
 package grapevine;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.base.internal.stored.Persistent;
-import grapevine.checkpoint.internal.KeptCopies;
-import grapevine.core.WholeFile;
-import grapevine.data.internal.io.FileLocks;
-import grapevine.internal.jobs.Answers;
-import grapevine.internal.jobs.JobCommands;
-import grapevine.internal.jobs.JobFileMerge;
-import grapevine.internal.saving.JobContents;
-import grapevine.internal.saving.JobParcel;
-import grapevine.internal.saving.Parcel;
-import grapevine.internal.saving.SavedRuns;
+import grapevine.base.files.WholeFile;
+import grapevine.base.stored.Persistent;
+import grapevine.checkpoint.parts.KeptCopies;
+import grapevine.data.io.FileLocks;
+import grapevine.lab.clusters.Answers;
+import grapevine.lab.clusters.JobCommands;
+import grapevine.lab.clusters.JobFileMerge;
+import grapevine.lab.store.JobContents;
+import grapevine.lab.store.JobParcel;
+import grapevine.lab.store.Parcel;
+import grapevine.lab.store.SavedRuns;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -3,7 +3,7 @@ package grapevine;
 import grapevine.Judgement.Answer;
 import grapevine.Judgement.Role;
 import grapevine.core.Verdict;
-import grapevine.core.internal.SeedCount;
+import grapevine.core.measures.SeedCount;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Arrays;

@@ -1,15 +1,15 @@
 package grapevine;
 
-import grapevine.charts.internal.figure.Quantity;
-import grapevine.charts.internal.tidy.Factor;
+import grapevine.charts.figure.Quantity;
+import grapevine.charts.tidy.Factor;
 import grapevine.core.Engines;
 import grapevine.core.History;
 import grapevine.core.Measurement;
-import grapevine.core.internal.MetricTable;
+import grapevine.core.measures.MetricTable;
 import grapevine.data.Sources;
-import grapevine.internal.settings.ExperimentMetrics;
+import grapevine.lab.setup.ExperimentMetrics;
 import grapevine.metrics.ClassificationReport;
-import grapevine.tasks.internal.ModelNames;
+import grapevine.tasks.models.ModelNames;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Parameter;
 import java.util.List;

@@ -1,22 +1,22 @@
 package grapevine;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.base.internal.UserNotes;
-import grapevine.base.internal.files.FileNames;
+import grapevine.base.UserNotes;
+import grapevine.base.files.FileNames;
 import grapevine.charts.Chart;
 import grapevine.charts.Drawable;
-import grapevine.charts.internal.play.PlayScreen;
-import grapevine.charts.internal.play.Playable.Setting;
-import grapevine.charts.internal.render.Paper;
-import grapevine.internal.Arguments;
-import grapevine.internal.playground.PlayCode;
-import grapevine.internal.playground.PlaySession;
-import grapevine.internal.playground.PlayedRun;
-import grapevine.internal.settings.ForkText;
-import grapevine.internal.settings.Lineage;
-import grapevine.internal.settings.Setup;
-import grapevine.internal.warnings.WarningLog;
+import grapevine.charts.play.PlayScreen;
+import grapevine.charts.play.Playable.Setting;
+import grapevine.charts.render.Paper;
+import grapevine.lab.playground.PlayCode;
+import grapevine.lab.playground.PlaySession;
+import grapevine.lab.playground.PlayedRun;
+import grapevine.lab.setup.Arguments;
+import grapevine.lab.setup.ForkText;
+import grapevine.lab.setup.Lineage;
+import grapevine.lab.setup.Setup;
+import grapevine.lab.warnings.WarningLog;
 import grapevine.simulation.Simulation;
 import java.math.BigDecimal;
 import java.nio.file.Path;

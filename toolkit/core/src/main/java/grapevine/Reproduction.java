@@ -1,23 +1,23 @@
 package grapevine;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
+import grapevine.base.Quoted;
+import grapevine.base.files.UserCache;
+import grapevine.base.files.WholeFile;
 import grapevine.charts.Chart;
 import grapevine.charts.Pictures;
 import grapevine.charts.Scorecard;
-import grapevine.charts.internal.figure.ChartNotes;
-import grapevine.core.Quoted;
-import grapevine.core.UserCache;
-import grapevine.core.WholeFile;
-import grapevine.internal.Arguments;
-import grapevine.internal.code.Text;
-import grapevine.internal.report.FigureFolder;
-import grapevine.internal.report.RunPlan;
-import grapevine.internal.saving.PublishedRuns;
-import grapevine.internal.saving.ReuseCheck;
-import grapevine.internal.saving.SavedNumbers;
-import grapevine.internal.verify.ScorecardCopy;
-import grapevine.internal.verify.Verification;
+import grapevine.charts.figure.ChartNotes;
+import grapevine.lab.code.Text;
+import grapevine.lab.report.FigureFolder;
+import grapevine.lab.report.RunPlan;
+import grapevine.lab.setup.Arguments;
+import grapevine.lab.store.PublishedRuns;
+import grapevine.lab.store.ReuseCheck;
+import grapevine.lab.store.SavedNumbers;
+import grapevine.lab.verify.ScorecardCopy;
+import grapevine.lab.verify.Verification;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

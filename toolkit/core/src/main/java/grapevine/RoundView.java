@@ -1,7 +1,7 @@
 package grapevine;
 
-import grapevine.charts.internal.card.CardPart;
-import grapevine.charts.internal.card.Cards;
+import grapevine.charts.card.CardPart;
+import grapevine.charts.card.Cards;
 
 /**
  * One client in one round: its recall for each class, what it computed, what reached it, and what a defence discarded. A

@@ -1,8 +1,9 @@
 package grapevine;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import ai.djl.ndarray.NDArray;
+import grapevine.base.Quoted;
 import grapevine.charts.Band;
 import grapevine.charts.Chart;
 import grapevine.charts.Drawable;
@@ -11,13 +12,12 @@ import grapevine.charts.Scores;
 import grapevine.core.ConfidenceInterval;
 import grapevine.core.History;
 import grapevine.core.Measurement;
-import grapevine.core.Quoted;
-import grapevine.core.internal.SiteTests;
+import grapevine.core.measures.SiteTests;
 import grapevine.data.Dataset;
-import grapevine.internal.Arguments;
-import grapevine.internal.report.Goal;
-import grapevine.internal.settings.FromData;
-import grapevine.internal.settings.Setup;
+import grapevine.lab.report.Goal;
+import grapevine.lab.setup.Arguments;
+import grapevine.lab.setup.FromData;
+import grapevine.lab.setup.Setup;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,12 +1,12 @@
 package grapevine;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import ai.djl.ndarray.NDArray;
 import grapevine.core.Snapshot;
-import grapevine.core.internal.MixedArchitectures;
-import grapevine.core.internal.SiteTests;
-import grapevine.internal.Arguments;
+import grapevine.core.measures.SiteTests;
+import grapevine.core.traits.MixedArchitectures;
+import grapevine.lab.setup.Arguments;
 import java.text.DecimalFormat;
 import java.text.DecimalFormatSymbols;
 import java.util.Arrays;

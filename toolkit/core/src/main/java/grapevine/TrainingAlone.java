@@ -1,12 +1,12 @@
 package grapevine;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import grapevine.algorithms.FedAvg;
 import grapevine.algorithms.FedNova;
 import grapevine.algorithms.LocalOnly;
 import grapevine.algorithms.Scaffold;
-import grapevine.base.internal.stored.Persistent;
+import grapevine.base.stored.Persistent;
 import grapevine.channel.Availability;
 import grapevine.channel.Channel;
 import grapevine.channel.Timing;
@@ -16,8 +16,8 @@ import grapevine.core.GradientPrivacy;
 import grapevine.core.TrainingOption;
 import grapevine.graph.GraphSchedule;
 import grapevine.graph.Topology;
-import grapevine.internal.code.Text;
-import grapevine.internal.settings.Setup;
+import grapevine.lab.code.Text;
+import grapevine.lab.setup.Setup;
 import grapevine.privacy.DpSgd;
 import java.util.List;
 import java.util.concurrent.CancellationException;

@@ -4,7 +4,7 @@ import grapevine.charts.Curves;
 import grapevine.charts.Size;
 import grapevine.core.Engines;
 import grapevine.data.Digits;
-import grapevine.machine.internal.gpu.CudaDriver;
+import grapevine.machine.gpu.CudaDriver;
 import grapevine.simulation.Simulation;
 import java.util.Map;
 

@@ -9,7 +9,7 @@ import grapevine.algorithms.FedAvg;
 import grapevine.charts.Chart;
 import grapevine.core.Measurement;
 import grapevine.data.Digits;
-import grapevine.internal.settings.ClientSample;
+import grapevine.lab.setup.ClientSample;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

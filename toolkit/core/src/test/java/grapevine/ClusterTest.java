@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import grapevine.core.Metric;
 import grapevine.data.Csv;
 import grapevine.fixtures.NotebookCells;
-import grapevine.internal.saving.Parcel;
+import grapevine.lab.store.Parcel;
 import grapevine.tasks.Quadratic;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -24,7 +24,7 @@ import grapevine.data.Digits;
 import grapevine.data.Mnist;
 import grapevine.fixtures.TestSize;
 import grapevine.graph.Topology;
-import grapevine.internal.settings.FromData;
+import grapevine.lab.setup.FromData;
 import grapevine.tasks.NormalisedMlp;
 import java.io.IOException;
 import java.nio.file.Files;

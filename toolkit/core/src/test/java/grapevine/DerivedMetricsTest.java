@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.charts.Chart;
 import grapevine.charts.Curves;
-import grapevine.charts.internal.figure.StrictJson;
+import grapevine.charts.figure.StrictJson;
 import grapevine.graph.Topology;
 import grapevine.tasks.Agreement;
 import grapevine.training.MetricAbove;

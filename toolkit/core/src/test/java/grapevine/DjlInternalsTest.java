@@ -12,8 +12,8 @@ import ai.djl.nn.ParallelBlock;
 import ai.djl.nn.norm.Dropout;
 import ai.djl.pytorch.engine.PtNDArray;
 import grapevine.data.Digits;
-import grapevine.machine.internal.PinnedOperands;
-import grapevine.tasks.internal.BlockFields;
+import grapevine.machine.engines.PinnedOperands;
+import grapevine.tasks.models.BlockFields;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -96,7 +96,7 @@ class DjlInternalsTest {
     @EnabledOnOs(OS.LINUX)
     @Tag("slow")
     void aPyTorchWithoutTheRoutineGivesTheSameLossOnTheGeneralPath(@TempDir Path changed) throws Exception {
-        String name = "grapevine/machine/internal/vector/NativeRoutines";
+        String name = "grapevine/machine/vector/NativeRoutines";
         String code = new String(read(name), StandardCharsets.ISO_8859_1);
         write(changed, name, code.replace("6brgemmE", "6absentE").getBytes(StandardCharsets.ISO_8859_1));
         assertTrainsAlike(changed, "this version of PyTorch lacks a routine");

@@ -20,7 +20,7 @@ import grapevine.core.TrainingPass;
 import grapevine.data.Digits;
 import grapevine.fixtures.NotebookCells;
 import grapevine.inference.TrainedModel;
-import grapevine.internal.code.Text;
+import grapevine.lab.code.Text;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.fixtures.NotebookCells;
 import grapevine.fixtures.TestSize;
-import grapevine.internal.code.Text;
+import grapevine.lab.code.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.attacks.Backdoor;
 import grapevine.charts.Chart;
-import grapevine.charts.internal.play.NetworkState.Example;
+import grapevine.charts.play.NetworkState.Example;
 import grapevine.core.History;
 import grapevine.core.Metric;
 import grapevine.data.Dataset;
@@ -18,7 +18,7 @@ import grapevine.data.Digits;
 import grapevine.data.Polyps;
 import grapevine.data.Shift;
 import grapevine.data.Sine;
-import grapevine.data.internal.sampling.StratifiedSample;
+import grapevine.data.sampling.StratifiedSample;
 import grapevine.fixtures.PrintedChart;
 import grapevine.fixtures.Refusals;
 import grapevine.fixtures.StandardError;

@@ -14,7 +14,7 @@ import grapevine.data.Digits;
 import grapevine.data.Samples;
 import grapevine.data.Sine;
 import grapevine.fixtures.StandardError;
-import grapevine.internal.report.ChanceLevel;
+import grapevine.lab.report.ChanceLevel;
 import grapevine.metrics.PersonalAccuracy;
 import grapevine.tasks.Quadratic;
 import java.util.Arrays;

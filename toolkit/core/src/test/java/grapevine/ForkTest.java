@@ -32,7 +32,7 @@ import grapevine.fixtures.NotebookCells;
 import grapevine.graph.ModestProtocol;
 import grapevine.graph.RandomEdges;
 import grapevine.graph.Topology;
-import grapevine.internal.code.Text;
+import grapevine.lab.code.Text;
 import grapevine.metrics.TrainingLoss;
 import grapevine.schedules.CosineDecay;
 import grapevine.tasks.Agreement;

@@ -5,6 +5,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -103,13 +104,13 @@ class HouseTest {
     @Test
     void noReaderWarns() throws IOException {
         for (String readers : List.of(
-                "data/internal/tables",
-                "data/internal/formats",
-                "data/internal/labels",
-                "data/internal/sampling",
-                "base/internal/tables",
-                "graph/internal",
-                "channel/internal"))
+                "data/tables",
+                "data/formats",
+                "data/labels",
+                "data/sampling",
+                "base/tables",
+                "graph/files",
+                "channel/files"))
             try (Stream<Path> files = Files.walk(Path.of("src/main/java/grapevine", readers))) {
                 for (Path file : files.filter(Files::isRegularFile).toList())
                     assertFalse(Files.readString(file).matches("(?s).*(\"warning|System\\.err).*"), file.toString());
@@ -119,7 +120,7 @@ class HouseTest {
     /** With no cycles, this leaves one order: loading uses formats, and both use the types of columns. */
     @Test
     void formatsOfTablesAreKnownToLoadingAlone() {
-        String tables = "grapevine.data.internal.tables";
+        String tables = "grapevine.data.tables";
         classes()
                 .that()
                 .resideInAPackage(tables + ".formats")
@@ -140,7 +141,7 @@ class HouseTest {
         room(
                         "channel",
                         "grapevine.core..",
-                        "grapevine.machine.internal.rows..",
+                        "grapevine.machine.rows..",
                         "grapevine.graph..",
                         "ai.djl..",
                         "it.unimi.dsi.fastutil..",
@@ -153,7 +154,7 @@ class HouseTest {
         room(
                         "checkpoint",
                         "grapevine.core..",
-                        "grapevine.machine.internal.fusion",
+                        "grapevine.machine.fusion",
                         "ai.djl..",
                         "com.google.gson..",
                         "org.apache.commons.codec..",
@@ -170,7 +171,7 @@ class HouseTest {
                         "grapevine.core..",
                         "grapevine.graph..",
                         "grapevine.machine..",
-                        "grapevine.privacy.internal.accounting",
+                        "grapevine.privacy.accounting",
                         "grapevine.schedules..",
                         "ai.djl..",
                         "com.google.gson..")
@@ -179,13 +180,13 @@ class HouseTest {
 
     @Test
     void earlierReleasesAreKnownOnlyToCodeThatOpensFiles() {
-        String migration = "grapevine.internal.migration";
+        String migration = "grapevine.lab.migration";
         classes()
                 .that()
                 .resideInAPackage(migration)
                 .should()
                 .onlyHaveDependentClassesThat(JavaClass.Predicates.resideInAnyPackage(
-                                migration, "grapevine.internal.saving", "grapevine.internal.jobs")
+                                migration, "grapevine.lab.store", "grapevine.lab.clusters")
                         .or(HasName.Predicates.nameMatching(
                                 "grapevine\\.(RunFile|Origin|Job|JobFile|PeerSetups)(\\$.*)?")))
                 .check(HOUSE);
@@ -212,17 +213,28 @@ class HouseTest {
     }
 
     @Test
-    void cellsImportNoInternalPackage() throws IOException {
-        assertEquals(
-                List.of(),
-                importedByCells().stream()
-                        .filter(name -> name.contains(".internal"))
-                        .toList());
+    void anInternalPackageIsPrivateToThePackageAboveIt() {
+        for (JavaClass type : HOUSE)
+            for (Dependency use : type.getDirectDependenciesToSelf()) {
+                String[] owner = type.getPackageName().split("\\.internal\\b", -1);
+                assertTrue(owner.length == 1 || use.getOriginClass().getName().startsWith(owner[0] + "."), use.toString());
+            }
+    }
+
+    @Test
+    void aPackageIsImportedByCellsOrHiddenFromTab() throws IOException {
+        List<String> imported = importedByCells(),
+                hidden = Files.readAllLines(Path.of("src/main/resources/META-INF/grapevine/hidden.txt"));
+        for (String room : HOUSE.stream().map(JavaClass::getPackageName).distinct().toList())
+            assertNotEquals(
+                    imported.contains(room) || room.equals("grapevine.teaching"),
+                    room.contains(".internal") || hidden.stream().anyMatch(name -> (room + ".").startsWith(name + ".")),
+                    room);
     }
 
     /** Tab would offer such a method, although users cannot call it. */
     @Test
-    void noPublicMethodOfAnAlgorithmNamesAnInternalType() {
+    void noPublicMethodOfAnAlgorithmNamesATypeOfTheMachinery() {
         assertEquals(
                 List.of(),
                 HOUSE.stream()
@@ -232,7 +244,7 @@ class HouseTest {
                         .filter(method -> Stream.concat(
                                         Stream.of(method.getGenericReturnType()),
                                         Stream.of(method.getGenericParameterTypes()))
-                                .anyMatch(type -> type.getTypeName().contains(".internal.")))
+                                .anyMatch(type -> type.getTypeName().matches(".*grapevine\\.\\w+\\.[a-z].*")))
                         .map(Method::toGenericString)
                         .distinct()
                         .toList());
@@ -254,7 +266,7 @@ class HouseTest {
 
     @Test
     void consensusKnowsCoreAndLinearAlgebra() {
-        room("consensus", "grapevine.core..", "grapevine.machine.internal.rows..", "ai.djl..", "org.ejml..")
+        room("consensus", "grapevine.core..", "grapevine.machine.rows..", "ai.djl..", "org.ejml..")
                 .check(HOUSE);
     }
 
@@ -294,8 +306,8 @@ class HouseTest {
     void teachingKnowsWhatARunNeedsAndNoAlgorithm() {
         room(
                         "teaching",
-                        "grapevine.internal.code",
-                        "grapevine.internal.settings",
+                        "grapevine.lab.code",
+                        "grapevine.lab.setup",
                         "grapevine.attacks",
                         "grapevine.channel",
                         "grapevine.consensus",
@@ -427,7 +439,7 @@ class HouseTest {
         noClasses()
                 .that()
                 .resideOutsideOfPackages(
-                        "grapevine", "grapevine.internal.settings", "grapevine.tasks..", "grapevine.inference..")
+                        "grapevine", "grapevine.lab.setup", "grapevine.tasks..", "grapevine.inference..")
                 .and() // these only hand an algorithm's supplier of blocks to the task
                 .haveNameNotMatching(".*\\.(Party|RoundParty|TaskNetworks)")
                 .should()
@@ -476,7 +488,7 @@ class HouseTest {
 
     private static boolean livesIn(JavaClass type, DescribedPredicate<JavaClass> packages) {
         return type.getBaseComponentType().isPrimitive()
-                || type.getPackageName().startsWith("grapevine.base.internal")
+                || type.getPackageName().startsWith("grapevine.base")
                 || packages.test(type.getBaseComponentType());
     }
 }

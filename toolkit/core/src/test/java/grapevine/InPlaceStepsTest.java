@@ -16,7 +16,7 @@ import grapevine.core.Layout;
 import grapevine.core.LocalWork;
 import grapevine.core.Round;
 import grapevine.core.Task;
-import grapevine.machine.internal.fusion.Fusion;
+import grapevine.machine.fusion.Fusion;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -29,7 +29,7 @@ import grapevine.core.Task;
 import grapevine.fixtures.StandardError;
 import grapevine.fixtures.TestEngines.EngineSource;
 import grapevine.fixtures.WrappedTask;
-import grapevine.machine.internal.fusion.Fusion;
+import grapevine.machine.fusion.Fusion;
 import grapevine.tasks.Quadratic;
 import java.nio.file.Path;
 import java.util.ArrayList;

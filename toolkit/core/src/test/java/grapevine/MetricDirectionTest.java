@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.ndarray.NDArray;
 import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.charts.internal.figure.StrictJson;
-import grapevine.charts.internal.figure.Words;
+import grapevine.charts.figure.StrictJson;
+import grapevine.charts.figure.Words;
 import grapevine.core.Metric;
 import grapevine.core.Task;
 import grapevine.fixtures.WrappedTask;

@@ -9,9 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.data.Csv;
 import grapevine.graph.Topology;
-import grapevine.internal.code.Text;
-import grapevine.internal.saving.Parcel;
-import grapevine.internal.saving.RunIdentity;
+import grapevine.lab.code.Text;
+import grapevine.lab.store.Parcel;
+import grapevine.lab.store.RunIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -108,7 +108,7 @@ class NativeLibrariesTest {
 
     /** Gives the new process a class in which a symbol has another name of the same length. */
     private void change(String type, String symbol, String other) throws Exception {
-        String name = "grapevine/machine/internal/vector/" + type + ".class";
+        String name = "grapevine/machine/vector/" + type + ".class";
         try (InputStream in = ClassLoader.getSystemResourceAsStream(name)) {
             String code = new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
             assertTrue(code.contains(symbol));

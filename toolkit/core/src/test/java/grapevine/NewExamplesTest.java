@@ -20,7 +20,7 @@ import grapevine.data.Standardised;
 import grapevine.data.Target;
 import grapevine.inference.Predictions;
 import grapevine.inference.TrainedModel;
-import grapevine.internal.settings.Given;
+import grapevine.lab.setup.Given;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package grapevine;
 
-import grapevine.base.internal.NoiseSecret;
+import grapevine.base.NoiseSecret;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 

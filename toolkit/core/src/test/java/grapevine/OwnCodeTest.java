@@ -4,9 +4,9 @@ import static grapevine.fixtures.StandardError.warningsOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import grapevine.core.UserCache;
+import grapevine.base.files.UserCache;
 import grapevine.fixtures.NotebookCells;
-import grapevine.internal.code.Text;
+import grapevine.lab.code.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

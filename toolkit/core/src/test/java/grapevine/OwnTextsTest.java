@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import grapevine.data.TextSource;
 import grapevine.data.Texts;
 import grapevine.data.Texts.Example;
-import grapevine.data.internal.text.WordCounts;
-import grapevine.internal.migration.OldData;
-import grapevine.internal.settings.Setup;
+import grapevine.data.text.WordCounts;
+import grapevine.lab.migration.OldData;
+import grapevine.lab.setup.Setup;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.algorithms.Cbo;
 import grapevine.algorithms.FedAvg;
 import grapevine.charts.Chart;
-import grapevine.charts.internal.figure.StrictJson;
+import grapevine.charts.figure.StrictJson;
 import grapevine.core.Task;
 import grapevine.tasks.GaussianMean;
 import grapevine.tasks.Quadratic;

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import grapevine.base.internal.files.StoredPaths;
+import grapevine.base.files.StoredPaths;
 import grapevine.channel.AvailabilityTrace;
 import grapevine.channel.LinkMatrix;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
-import grapevine.internal.saving.RunIdentity;
-import grapevine.internal.settings.DataFiles;
+import grapevine.lab.setup.DataFiles;
+import grapevine.lab.store.RunIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

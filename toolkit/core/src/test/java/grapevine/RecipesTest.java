@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import grapevine.core.internal.FailedChecks;
+import grapevine.base.FailedChecks;
 import grapevine.fixtures.NotebookCells;
 import grapevine.fixtures.PageExamples;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package grapevine;
 
-import grapevine.internal.saving.Parcel;
+import grapevine.lab.store.Parcel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

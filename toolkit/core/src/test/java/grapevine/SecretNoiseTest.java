@@ -11,7 +11,7 @@ import ai.djl.nn.Activation;
 import ai.djl.nn.Block;
 import ai.djl.nn.SequentialBlock;
 import ai.djl.nn.core.Linear;
-import grapevine.base.internal.NoiseSecret;
+import grapevine.base.NoiseSecret;
 import grapevine.core.Schedule;
 import grapevine.data.Csv;
 import grapevine.data.Dataset;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.ndarray.types.DataType;
-import grapevine.base.internal.Shares;
+import grapevine.base.Shares;
 import grapevine.channel.RandomK;
 import grapevine.channel.TopK;
 import grapevine.data.HeldOut;

@@ -12,10 +12,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.data.Csv;
-import grapevine.data.internal.tables.loading.ReadRows;
-import grapevine.data.internal.tables.loading.ReaderRules;
-import grapevine.internal.migration.OldReaders;
-import grapevine.internal.peers.PeerSetup;
+import grapevine.data.tables.loading.ReadRows;
+import grapevine.data.tables.loading.ReaderRules;
+import grapevine.lab.migration.OldReaders;
+import grapevine.lab.peers.PeerSetup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -17,7 +17,7 @@ import grapevine.fixtures.StandardError;
 import grapevine.graph.Topology;
 import grapevine.inference.TrainedModel;
 import grapevine.tasks.Models;
-import grapevine.tasks.internal.FixedInputBlock;
+import grapevine.tasks.models.FixedInputBlock;
 import grapevine.training.LocalAdam;
 import java.io.IOException;
 import java.io.UncheckedIOException;

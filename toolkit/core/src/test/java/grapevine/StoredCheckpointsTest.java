@@ -9,9 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.channel.ConstantTime;
-import grapevine.checkpoint.internal.KeptCopies;
+import grapevine.checkpoint.parts.KeptCopies;
 import grapevine.fixtures.StoredCells;
-import grapevine.internal.stored.Corrections;
+import grapevine.lab.formats.Corrections;
 import grapevine.tasks.Quadratic;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -10,7 +10,7 @@ import grapevine.data.Source;
 import grapevine.fixtures.NotebookCells;
 import grapevine.fixtures.StoredCells;
 import grapevine.fixtures.StoredFiles;
-import grapevine.internal.code.CodeHash;
+import grapevine.lab.code.CodeHash;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

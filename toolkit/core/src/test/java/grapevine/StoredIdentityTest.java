@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import grapevine.fixtures.NotebookCells;
 import grapevine.fixtures.StoredFiles;
-import grapevine.internal.stored.Corrections;
+import grapevine.lab.formats.Corrections;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

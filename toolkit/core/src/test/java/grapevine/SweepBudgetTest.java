@@ -14,7 +14,7 @@ import grapevine.algorithms.LocalOnly;
 import grapevine.charts.HeatMap;
 import grapevine.core.Measurement;
 import grapevine.graph.RandomEdges;
-import grapevine.internal.saving.SavedRuns;
+import grapevine.lab.store.SavedRuns;
 import grapevine.tasks.Quadratic;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,9 +3,9 @@ package grapevine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import grapevine.base.internal.files.Journal;
-import grapevine.internal.saving.ReuseCheck;
-import grapevine.internal.saving.SavedRuns;
+import grapevine.base.files.Journal;
+import grapevine.lab.store.ReuseCheck;
+import grapevine.lab.store.SavedRuns;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

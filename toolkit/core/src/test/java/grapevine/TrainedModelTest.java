@@ -12,7 +12,7 @@ import grapevine.data.Polyps;
 import grapevine.data.Samples;
 import grapevine.data.Sine;
 import grapevine.inference.TrainedModel;
-import grapevine.inference.internal.safetensors.SafetensorsReader;
+import grapevine.inference.safetensors.SafetensorsReader;
 import grapevine.tasks.Experts;
 import java.io.IOException;
 import java.nio.file.Path;

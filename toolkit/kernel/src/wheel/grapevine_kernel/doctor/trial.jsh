@@ -1,5 +1,5 @@
 // What the command doctor tries in Java. A finding is one line: doctor, status, topic and text, separated by tabs.
-import grapevine.machine.internal.gpu.Devices;
+import grapevine.machine.gpu.Devices;
 
 class Trial {
     static void say(String status, String topic, String text) {

@@ -23,7 +23,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
-/** The public types of a project outside its internal packages, and their members. It parses the sources and builds nothing. */
+/** The public types of a project outside its machinery, and their members. It parses the sources and builds nothing. */
 final class PublicNames {
     private record Member(String name, int parameters, boolean varargs) {
         boolean fits(Mention mention) {
@@ -56,7 +56,7 @@ final class PublicNames {
                     .filter(Files::exists)
                     .toList())
                 try (Stream<Path> files = Files.walk(folder)) {
-                    files.filter(file -> folder.relativize(file).toString().matches("(?!.*\\binternal\\b).*\\.java"))
+                    files.filter(file -> folder.relativize(file).toString().matches("grapevine.(?!base.|lab.)(\\w+\\W)?[\\w-]+\\.java"))
                             .forEach(sources::add);
                 }
         }

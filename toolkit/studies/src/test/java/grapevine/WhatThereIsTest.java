@@ -95,7 +95,7 @@ class WhatThereIsTest {
         List<Class<?>> records = ReflectionSupport.findAllClassesInPackage(
                         "grapevine",
                         type -> type.isRecord() && Modifier.isPublic(type.getModifiers()) && isShipped(type),
-                        name -> !name.contains(".internal.") && !name.contains("$"))
+                        name -> name.matches("grapevine\\.(?!base\\.|lab\\.)(\\w+\\.)?\\w+"))
                 .stream()
                 .sorted(Comparator.comparing(Class::getSimpleName))
                 .toList();

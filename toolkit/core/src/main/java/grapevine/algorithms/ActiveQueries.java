@@ -1,6 +1,6 @@
 package grapevine.algorithms;
 
-import grapevine.core.Records;
+import grapevine.base.Records;
 
 /**
  * Where a client of {@link Fzoos} evaluates its loss after a step: at those of many random points nearby at which it

@@ -1,7 +1,7 @@
 package grapevine.algorithms;
 
+import static grapevine.base.Records.require;
 import static grapevine.core.MessageReference.ZERO;
-import static grapevine.core.Records.require;
 
 import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
@@ -9,9 +9,9 @@ import grapevine.core.LocalOptimizer;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.TrainingOption;
-import grapevine.core.internal.Condition;
-import grapevine.core.internal.Guarantee;
-import grapevine.core.internal.RepeatedSteps;
+import grapevine.core.traits.Condition;
+import grapevine.core.traits.Guarantee;
+import grapevine.core.traits.RepeatedSteps;
 import grapevine.graph.MixingMatrix;
 import java.util.Set;
 

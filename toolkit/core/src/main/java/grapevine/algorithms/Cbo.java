@@ -5,14 +5,14 @@ import static grapevine.core.MessageReference.ZERO;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
-import grapevine.base.internal.stored.Added;
+import grapevine.base.stored.Added;
 import grapevine.core.Algorithm;
 import grapevine.core.Consensus;
 import grapevine.core.Promise;
 import grapevine.core.Round;
-import grapevine.core.internal.Condition;
-import grapevine.core.internal.Guarantee;
-import grapevine.core.internal.NoAbsentLosses;
+import grapevine.core.traits.Condition;
+import grapevine.core.traits.Guarantee;
+import grapevine.core.traits.NoAbsentLosses;
 import java.util.Set;
 
 /**

@@ -4,11 +4,11 @@ import static grapevine.core.MessageReference.LAST_EXCHANGE;
 
 import ai.djl.ndarray.NDArray;
 import grapevine.algorithms.internal.ExampleScores;
+import grapevine.base.Records;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
-import grapevine.core.Records;
 import grapevine.core.Round;
-import grapevine.core.internal.NeedsLocalSteps;
+import grapevine.core.traits.NeedsLocalSteps;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;

@@ -3,13 +3,13 @@ package grapevine.algorithms;
 import static grapevine.core.MessageReference.LAST_EXCHANGE;
 
 import ai.djl.ndarray.NDArray;
-import grapevine.base.internal.stored.Added;
+import grapevine.base.stored.Added;
 import grapevine.core.Algorithm;
 import grapevine.core.Promise;
 import grapevine.core.Round;
-import grapevine.core.internal.Condition;
-import grapevine.core.internal.Guarantee;
-import grapevine.core.internal.RepeatedSteps;
+import grapevine.core.traits.Condition;
+import grapevine.core.traits.Guarantee;
+import grapevine.core.traits.RepeatedSteps;
 import grapevine.graph.MixingMatrix;
 import java.util.EnumSet;
 import java.util.Locale;

@@ -5,7 +5,7 @@ import static grapevine.core.MessageReference.LAST_EXCHANGE;
 import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
 import grapevine.core.Round;
-import grapevine.core.internal.PlainGossip;
+import grapevine.core.traits.PlainGossip;
 
 /**
  * DFedSAM and DFedSAM-MGS: each client takes its gradient at a nearby point with a higher loss, which steers it to flat

@@ -1,6 +1,6 @@
 package grapevine.algorithms;
 
-import grapevine.core.Records;
+import grapevine.base.Records;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

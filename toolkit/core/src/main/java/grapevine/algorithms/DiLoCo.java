@@ -7,7 +7,7 @@ import grapevine.core.LocalOptimizer;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.TrainingOption;
-import grapevine.core.internal.NeedsLocalSteps;
+import grapevine.core.traits.NeedsLocalSteps;
 import java.util.Set;
 
 /**

@@ -4,7 +4,7 @@ import static grapevine.core.MessageReference.LAST_EXCHANGE;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.types.Shape;
-import grapevine.base.internal.stored.Added;
+import grapevine.base.stored.Added;
 import grapevine.core.Algorithm;
 import grapevine.core.LocalOptimizer;
 import grapevine.core.MessageKind;

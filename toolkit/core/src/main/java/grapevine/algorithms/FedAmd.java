@@ -4,16 +4,16 @@ import static grapevine.core.MessageReference.ZERO;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
-import grapevine.base.internal.stored.Added;
+import grapevine.base.stored.Added;
 import grapevine.consensus.WeightedMean;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.MessageKind;
 import grapevine.core.Round;
-import grapevine.core.internal.Condition;
-import grapevine.core.internal.Guarantee;
-import grapevine.core.internal.LooksAhead;
-import grapevine.core.internal.ServerModel;
+import grapevine.core.traits.Condition;
+import grapevine.core.traits.Guarantee;
+import grapevine.core.traits.LooksAhead;
+import grapevine.core.traits.ServerModel;
 
 /**
  * FedAMD: some participants (anchors) send a gradient from a large batch, and the others (miners) use the mean of these

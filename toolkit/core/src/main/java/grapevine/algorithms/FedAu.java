@@ -1,12 +1,12 @@
 package grapevine.algorithms;
 
 import ai.djl.ndarray.NDArray;
-import grapevine.base.internal.stored.Added;
+import grapevine.base.stored.Added;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.MessageKind;
 import grapevine.core.Round;
-import grapevine.core.internal.ServerModel;
+import grapevine.core.traits.ServerModel;
 
 /**
  * FedAU: the server gives more weight to clients that participate rarely, using the mean number of rounds between their

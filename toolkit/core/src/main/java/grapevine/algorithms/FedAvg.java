@@ -6,9 +6,9 @@ import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.Round;
-import grapevine.core.internal.ServerModel;
-import grapevine.core.internal.StatelessServer;
-import grapevine.core.internal.messages.EqualJobs;
+import grapevine.core.traits.EqualJobs;
+import grapevine.core.traits.ServerModel;
+import grapevine.core.traits.StatelessServer;
 
 /**
  * FedAvg: participants take local SGD steps, and the server moves to their mean; with an outer optimizer it is FedAvgM

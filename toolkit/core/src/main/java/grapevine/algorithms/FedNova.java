@@ -9,9 +9,9 @@ import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.MessageKind;
 import grapevine.core.Round;
-import grapevine.core.internal.EffectiveSteps;
-import grapevine.core.internal.ServerModel;
-import grapevine.core.internal.UploadEffects;
+import grapevine.core.traits.EffectiveSteps;
+import grapevine.core.traits.ServerModel;
+import grapevine.core.traits.UploadEffects;
 import java.util.Arrays;
 import java.util.stream.DoubleStream;
 

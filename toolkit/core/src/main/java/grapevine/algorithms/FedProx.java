@@ -6,7 +6,7 @@ import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.Round;
-import grapevine.core.internal.messages.EqualJobs;
+import grapevine.core.traits.EqualJobs;
 
 /**
  * FedProx: local steps are pulled back towards the model at the start of the round, which keeps clients with different

@@ -7,10 +7,10 @@ import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.Messages;
 import grapevine.core.Round;
-import grapevine.core.internal.Condition;
-import grapevine.core.internal.Guarantee;
-import grapevine.core.internal.NeedsLocalSteps;
-import grapevine.core.internal.ServerModel;
+import grapevine.core.traits.Condition;
+import grapevine.core.traits.Guarantee;
+import grapevine.core.traits.NeedsLocalSteps;
+import grapevine.core.traits.ServerModel;
 
 /**
  * FedSpeed: a penalty keeps each client near the server's model, and a correction removes the bias of that penalty, so

@@ -4,12 +4,12 @@ import static grapevine.core.MessageReference.LAST_EXCHANGE;
 
 import ai.djl.ndarray.NDArray;
 import grapevine.algorithms.internal.RestartedAdam;
-import grapevine.base.internal.stored.Added;
+import grapevine.base.stored.Added;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.Promise;
 import grapevine.core.Round;
-import grapevine.core.internal.NoAbsentLosses;
+import grapevine.core.traits.NoAbsentLosses;
 import java.util.Set;
 
 /**

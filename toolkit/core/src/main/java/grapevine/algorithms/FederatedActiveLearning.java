@@ -9,15 +9,15 @@ import grapevine.algorithms.Kafal.Choice;
 import grapevine.algorithms.internal.CompensatoryLoss;
 import grapevine.algorithms.internal.ExampleScores;
 import grapevine.algorithms.internal.LabelledExamples;
+import grapevine.base.Records;
 import grapevine.consensus.WeightedMean;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.LocalWork;
 import grapevine.core.MessageKind;
-import grapevine.core.Records;
 import grapevine.core.Round;
 import grapevine.core.TrainingOption;
-import grapevine.core.internal.ServerModel;
+import grapevine.core.traits.ServerModel;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 

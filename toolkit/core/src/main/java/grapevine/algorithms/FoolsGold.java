@@ -13,7 +13,7 @@ import grapevine.core.MessageKind;
 import grapevine.core.Messages.Message;
 import grapevine.core.Promise;
 import grapevine.core.Round;
-import grapevine.core.internal.ClientJobs;
+import grapevine.core.arrays.ClientJobs;
 import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,8 +6,8 @@ import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
 import grapevine.core.MessageKind;
 import grapevine.core.Round;
-import grapevine.core.internal.Condition;
-import grapevine.core.internal.Guarantee;
+import grapevine.core.traits.Condition;
+import grapevine.core.traits.Guarantee;
 import grapevine.graph.MixingMatrix;
 
 /**

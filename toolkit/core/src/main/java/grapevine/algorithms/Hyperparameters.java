@@ -1,6 +1,6 @@
 package grapevine.algorithms;
 
-import grapevine.core.Records;
+import grapevine.base.Records;
 
 /** Checks for hyperparameters that several algorithms have. */
 final class Hyperparameters {

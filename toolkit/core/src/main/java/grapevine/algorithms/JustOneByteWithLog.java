@@ -1,6 +1,6 @@
 package grapevine.algorithms;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
@@ -14,9 +14,9 @@ import grapevine.core.Messages;
 import grapevine.core.Messages.Message;
 import grapevine.core.Promise;
 import grapevine.core.Round;
-import grapevine.core.internal.Condition;
-import grapevine.core.internal.Guarantee;
-import grapevine.core.internal.NoAbsentLosses;
+import grapevine.core.traits.Condition;
+import grapevine.core.traits.Guarantee;
+import grapevine.core.traits.NoAbsentLosses;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,6 @@
 package grapevine.algorithms;
 
-import grapevine.core.Records;
+import grapevine.base.Records;
 
 /**
  * How many labels each client gets in {@link FederatedActiveLearning}, and when. A client with fewer examples labels all.

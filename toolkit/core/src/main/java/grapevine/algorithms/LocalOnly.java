@@ -4,7 +4,7 @@ import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
 import grapevine.core.Promise;
 import grapevine.core.Round;
-import grapevine.core.internal.messages.SendsNothing;
+import grapevine.core.traits.SendsNothing;
 import grapevine.graph.MixingMatrix;
 import java.util.Set;
 

@@ -7,7 +7,7 @@ import grapevine.consensus.Coupling;
 import grapevine.core.Algorithm;
 import grapevine.core.Promise;
 import grapevine.core.Round;
-import grapevine.core.internal.PlainGossip;
+import grapevine.core.traits.PlainGossip;
 import grapevine.graph.MixingMatrix;
 import java.util.EnumSet;
 import java.util.Set;

@@ -4,13 +4,13 @@ import static grapevine.core.MessageReference.LAST_EXCHANGE;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
-import grapevine.base.internal.stored.Added;
+import grapevine.base.Records;
+import grapevine.base.stored.Added;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.MessageKind;
 import grapevine.core.Messages.Message;
 import grapevine.core.Promise;
-import grapevine.core.Records;
 import grapevine.core.Round;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,6 @@
 package grapevine.algorithms;
 
-import grapevine.core.Records;
+import grapevine.base.Records;
 
 /**
  * A pacing function: the share of its examples that a client uses in each part of a {@linkplain CurriculumFedAvg

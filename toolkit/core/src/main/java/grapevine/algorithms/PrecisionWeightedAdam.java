@@ -11,8 +11,8 @@ import grapevine.core.MessageKind;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.TrainingOption;
-import grapevine.core.internal.Condition;
-import grapevine.core.internal.Guarantee;
+import grapevine.core.traits.Condition;
+import grapevine.core.traits.Guarantee;
 import java.util.Set;
 
 /**

@@ -10,9 +10,9 @@ import grapevine.core.Algorithm;
 import grapevine.core.MessageKind;
 import grapevine.core.Promise;
 import grapevine.core.Round;
-import grapevine.core.internal.Condition;
-import grapevine.core.internal.Guarantee;
-import grapevine.core.internal.PlainGossip;
+import grapevine.core.traits.Condition;
+import grapevine.core.traits.Guarantee;
+import grapevine.core.traits.PlainGossip;
 import grapevine.graph.MixingMatrix;
 import java.util.Set;
 

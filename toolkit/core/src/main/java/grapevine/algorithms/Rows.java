@@ -3,7 +3,7 @@ package grapevine.algorithms;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.types.DataType;
 import grapevine.core.Local;
-import grapevine.core.internal.RowBuffers;
+import grapevine.core.arrays.RowBuffers;
 import java.util.Arrays;
 import java.util.stream.DoubleStream;
 

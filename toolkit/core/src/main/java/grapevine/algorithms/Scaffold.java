@@ -9,9 +9,9 @@ import grapevine.consensus.WeightedMean;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.Round;
-import grapevine.core.internal.Condition;
-import grapevine.core.internal.Guarantee;
-import grapevine.core.internal.UploadEffects;
+import grapevine.core.traits.Condition;
+import grapevine.core.traits.Guarantee;
+import grapevine.core.traits.UploadEffects;
 
 /**
  * SCAFFOLD: clients correct their local steps by the difference between the mean gradient of all clients and their own.

@@ -2,7 +2,7 @@ package grapevine.algorithms;
 
 import ai.djl.ndarray.NDArray;
 import grapevine.algorithms.internal.ExpertLayout;
-import grapevine.base.internal.stored.Added;
+import grapevine.base.stored.Added;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.ParameterSubsets;

@@ -2,7 +2,7 @@ package grapevine.attacks;
 
 import ai.djl.ndarray.NDArray;
 import grapevine.core.Attack;
-import grapevine.core.internal.ColumnBlocks;
+import grapevine.core.arrays.ColumnBlocks;
 import java.util.random.RandomGenerator;
 
 /**

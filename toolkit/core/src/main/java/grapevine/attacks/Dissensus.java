@@ -1,7 +1,7 @@
 package grapevine.attacks;
 
 import ai.djl.ndarray.NDArray;
-import grapevine.charts.internal.play.NetworkState.Link;
+import grapevine.charts.play.NetworkState.Link;
 import grapevine.core.LinkAttack;
 
 /**

@@ -5,7 +5,7 @@ import grapevine.core.Attack;
 import grapevine.data.Dataset;
 import grapevine.data.Poisoning;
 import grapevine.data.Samples;
-import grapevine.data.internal.privacy.RowWise;
+import grapevine.data.privacy.RowWise;
 import java.util.random.RandomGenerator;
 
 /**

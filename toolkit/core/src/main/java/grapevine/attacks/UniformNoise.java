@@ -1,8 +1,8 @@
 package grapevine.attacks;
 
 import ai.djl.ndarray.NDArray;
+import grapevine.base.Records;
 import grapevine.core.Attack;
-import grapevine.core.Records;
 import java.util.random.RandomGenerator;
 
 /**

@@ -1,11 +1,11 @@
 package grapevine.channel;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.base.internal.stored.Added;
-import grapevine.channel.internal.Intervals;
+import grapevine.base.Records;
+import grapevine.base.stored.Added;
+import grapevine.channel.files.Intervals;
 import grapevine.core.RandomStreams;
-import grapevine.core.Records;
 import grapevine.graph.MixingMatrix;
 import java.util.ArrayList;
 import java.util.Arrays;

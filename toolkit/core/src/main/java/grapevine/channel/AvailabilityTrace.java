@@ -1,16 +1,16 @@
 package grapevine.channel;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.base.internal.files.FileLabels;
-import grapevine.base.internal.files.FileNames;
-import grapevine.base.internal.stored.Added;
-import grapevine.channel.internal.ClientOrder;
-import grapevine.channel.internal.ClientRows;
-import grapevine.channel.internal.Intervals;
-import grapevine.channel.internal.RowSample;
-import grapevine.channel.internal.TraceReader;
-import grapevine.graph.internal.GraphFile;
+import grapevine.base.files.FileLabels;
+import grapevine.base.files.FileNames;
+import grapevine.base.stored.Added;
+import grapevine.channel.files.ClientOrder;
+import grapevine.channel.files.ClientRows;
+import grapevine.channel.files.Intervals;
+import grapevine.channel.files.RowSample;
+import grapevine.channel.files.TraceReader;
+import grapevine.graph.files.GraphFile;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.nio.file.Path;

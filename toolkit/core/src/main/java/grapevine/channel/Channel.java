@@ -1,10 +1,10 @@
 package grapevine.channel;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.base.internal.stored.Added;
+import grapevine.base.Records;
+import grapevine.base.stored.Added;
 import grapevine.core.Compression;
-import grapevine.core.Records;
 import java.util.Locale;
 
 /**

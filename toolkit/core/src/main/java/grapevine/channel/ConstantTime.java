@@ -1,6 +1,6 @@
 package grapevine.channel;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import java.util.random.RandomGenerator;
 

@@ -1,19 +1,19 @@
 package grapevine.channel;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.base.internal.files.FileLabels;
-import grapevine.base.internal.files.FileNames;
-import grapevine.base.internal.stored.Added;
-import grapevine.channel.internal.ClientOrder;
-import grapevine.channel.internal.ClientRows;
-import grapevine.channel.internal.LinkMatrixReader;
-import grapevine.channel.internal.LinkValues;
-import grapevine.channel.internal.NumberList;
-import grapevine.channel.internal.RowSample;
-import grapevine.core.Quoted;
-import grapevine.graph.internal.GraphFile;
-import grapevine.graph.internal.NamedGraph;
+import grapevine.base.Quoted;
+import grapevine.base.files.FileLabels;
+import grapevine.base.files.FileNames;
+import grapevine.base.stored.Added;
+import grapevine.channel.files.ClientOrder;
+import grapevine.channel.files.ClientRows;
+import grapevine.channel.files.LinkMatrixReader;
+import grapevine.channel.files.LinkValues;
+import grapevine.channel.files.NumberList;
+import grapevine.channel.files.RowSample;
+import grapevine.graph.files.GraphFile;
+import grapevine.graph.files.NamedGraph;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package grapevine.channel;
 
 import ai.djl.ndarray.NDArray;
-import grapevine.core.internal.RowBuffers;
+import grapevine.core.arrays.RowBuffers;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;

@@ -1,8 +1,8 @@
 package grapevine.channel;
 
-import grapevine.base.internal.stored.Added;
+import grapevine.base.Records;
+import grapevine.base.stored.Added;
 import grapevine.core.RandomStreams;
-import grapevine.core.Records;
 import java.util.random.RandomGenerator;
 
 /**

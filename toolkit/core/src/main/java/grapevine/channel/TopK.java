@@ -3,11 +3,11 @@ package grapevine.channel;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.types.DataType;
-import grapevine.base.internal.Shares;
-import grapevine.base.internal.stored.Added;
+import grapevine.base.Shares;
+import grapevine.base.stored.Added;
 import grapevine.core.Compression;
-import grapevine.machine.internal.rows.FloatRows;
-import grapevine.machine.internal.rows.LargestChanges;
+import grapevine.machine.rows.FloatRows;
+import grapevine.machine.rows.LargestChanges;
 
 /**
  * Sends only the fraction of a message's numbers that changed most since they were last sent, together with their

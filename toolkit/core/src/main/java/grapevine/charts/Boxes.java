@@ -1,12 +1,12 @@
 package grapevine.charts;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.charts.internal.figure.Css;
-import grapevine.charts.internal.figure.FigureBuilder;
-import grapevine.charts.internal.figure.LogGaps;
-import grapevine.charts.internal.figure.Look;
-import grapevine.charts.internal.figure.Thinned;
-import grapevine.core.internal.ClientStatistic;
+import grapevine.charts.figure.Css;
+import grapevine.charts.figure.FigureBuilder;
+import grapevine.charts.figure.LogGaps;
+import grapevine.charts.figure.Look;
+import grapevine.charts.figure.Thinned;
+import grapevine.core.measures.ClientStatistic;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,8 +1,8 @@
 package grapevine.charts;
 
-import grapevine.charts.internal.figure.FigureBuilder;
-import grapevine.charts.internal.figure.Look;
-import grapevine.charts.internal.figure.Range;
+import grapevine.charts.figure.FigureBuilder;
+import grapevine.charts.figure.Look;
+import grapevine.charts.figure.Range;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.Subject.Change;

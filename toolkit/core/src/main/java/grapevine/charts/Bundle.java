@@ -1,6 +1,6 @@
 package grapevine.charts;
 
-import grapevine.charts.internal.figure.Html;
+import grapevine.charts.figure.Html;
 
 /**
  * One output of a notebook in several forms; the front end shows the best one that it can.

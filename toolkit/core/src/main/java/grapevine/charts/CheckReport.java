@@ -1,7 +1,7 @@
 package grapevine.charts;
 
-import grapevine.core.internal.FailedChecks;
-import grapevine.core.internal.FailedChecks.Entry;
+import grapevine.base.FailedChecks;
+import grapevine.base.FailedChecks.Entry;
 import java.lang.reflect.Field;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,12 +1,12 @@
 package grapevine.charts;
 
-import grapevine.charts.internal.figure.Quantity;
-import grapevine.charts.internal.render.PageSize;
-import grapevine.charts.internal.render.Paper;
-import grapevine.charts.internal.render.Png;
-import grapevine.charts.internal.render.PointLabels;
-import grapevine.charts.internal.render.Sized;
-import grapevine.charts.internal.render.Still;
+import grapevine.charts.figure.Quantity;
+import grapevine.charts.render.PageSize;
+import grapevine.charts.render.Paper;
+import grapevine.charts.render.Png;
+import grapevine.charts.render.PointLabels;
+import grapevine.charts.render.Sized;
+import grapevine.charts.render.Still;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package grapevine.charts;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.charts.internal.figure.AxisNames;
-import grapevine.charts.internal.figure.FigureBuilder;
-import grapevine.charts.internal.figure.Theme;
+import grapevine.charts.figure.AxisNames;
+import grapevine.charts.figure.FigureBuilder;
+import grapevine.charts.figure.Theme;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;

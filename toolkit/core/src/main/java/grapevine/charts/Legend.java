@@ -2,9 +2,9 @@ package grapevine.charts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.charts.internal.figure.Theme;
-import grapevine.charts.internal.figure.Words;
-import grapevine.charts.internal.render.Sized;
+import grapevine.charts.figure.Theme;
+import grapevine.charts.figure.Words;
+import grapevine.charts.render.Sized;
 
 /**
  * The place of a chart's legend, for {@link Chart#legend}.

@@ -1,7 +1,7 @@
 package grapevine.charts;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.core.internal.RoundText;
+import grapevine.core.text.RoundText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

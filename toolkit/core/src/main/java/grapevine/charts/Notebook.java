@@ -2,10 +2,10 @@ package grapevine.charts;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
-import grapevine.base.internal.UserNotes;
-import grapevine.charts.internal.card.Cards;
-import grapevine.charts.internal.play.PlayHost;
-import grapevine.charts.internal.play.PlayScreen;
+import grapevine.base.UserNotes;
+import grapevine.charts.card.Cards;
+import grapevine.charts.play.PlayHost;
+import grapevine.charts.play.PlayScreen;
 import grapevine.graph.MixingMatrix;
 import java.lang.reflect.Field;
 import java.util.Base64;

@@ -1,7 +1,7 @@
 package grapevine.charts;
 
+import grapevine.charts.figure.Html;
 import grapevine.charts.internal.BundledFiles;
-import grapevine.charts.internal.figure.Html;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

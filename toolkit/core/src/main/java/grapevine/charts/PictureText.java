@@ -1,7 +1,7 @@
 package grapevine.charts;
 
-import grapevine.base.internal.files.XmlLimits;
-import grapevine.charts.internal.render.Png;
+import grapevine.base.files.XmlLimits;
+import grapevine.charts.render.Png;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

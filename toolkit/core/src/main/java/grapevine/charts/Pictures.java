@@ -1,13 +1,13 @@
 package grapevine.charts;
 
-import grapevine.base.internal.files.FileNames;
-import grapevine.charts.internal.card.ExampleImages;
-import grapevine.charts.internal.figure.Css;
-import grapevine.charts.internal.figure.Theme;
-import grapevine.charts.internal.render.MissingGlyphs;
-import grapevine.charts.internal.render.Paper;
-import grapevine.charts.internal.render.Png;
-import grapevine.core.Records;
+import grapevine.base.Records;
+import grapevine.base.files.FileNames;
+import grapevine.charts.card.ExampleImages;
+import grapevine.charts.figure.Css;
+import grapevine.charts.figure.Theme;
+import grapevine.charts.render.MissingGlyphs;
+import grapevine.charts.render.Paper;
+import grapevine.charts.render.Png;
 import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.RenderingHints;

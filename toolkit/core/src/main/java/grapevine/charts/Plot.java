@@ -1,14 +1,14 @@
 package grapevine.charts;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.charts.internal.tidy.DataColumn;
-import grapevine.charts.internal.tidy.Layer;
-import grapevine.charts.internal.tidy.PlotKind;
-import grapevine.charts.internal.tidy.PlotOptions;
-import grapevine.charts.internal.tidy.PlotOptions.Reference;
-import grapevine.charts.internal.tidy.PlotRoles;
-import grapevine.charts.internal.tidy.TableMapping;
+import grapevine.charts.tidy.DataColumn;
+import grapevine.charts.tidy.Layer;
+import grapevine.charts.tidy.PlotKind;
+import grapevine.charts.tidy.PlotOptions;
+import grapevine.charts.tidy.PlotOptions.Reference;
+import grapevine.charts.tidy.PlotRoles;
+import grapevine.charts.tidy.TableMapping;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package grapevine.charts;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.charts.internal.figure.FigureBuilder;
-import grapevine.charts.internal.figure.LogGaps;
-import grapevine.charts.internal.figure.Quantity;
-import grapevine.charts.internal.figure.Range;
+import grapevine.charts.figure.FigureBuilder;
+import grapevine.charts.figure.LogGaps;
+import grapevine.charts.figure.Quantity;
+import grapevine.charts.figure.Range;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;

@@ -1,13 +1,13 @@
 package grapevine.charts;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.charts.internal.figure.FigureBuilder;
-import grapevine.charts.internal.figure.Look;
-import grapevine.charts.internal.figure.MissingSeeds;
-import grapevine.charts.internal.figure.NamedCurve;
-import grapevine.charts.internal.figure.Theme;
-import grapevine.charts.internal.figure.Words;
-import grapevine.charts.internal.tidy.PlotKind;
+import grapevine.charts.figure.FigureBuilder;
+import grapevine.charts.figure.Look;
+import grapevine.charts.figure.MissingSeeds;
+import grapevine.charts.figure.NamedCurve;
+import grapevine.charts.figure.Theme;
+import grapevine.charts.figure.Words;
+import grapevine.charts.tidy.PlotKind;
 import grapevine.core.History;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,21 +1,21 @@
 package grapevine.charts;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.charts.internal.figure.FigureBuilder;
-import grapevine.charts.internal.figure.LogBins;
-import grapevine.charts.internal.figure.Look;
-import grapevine.charts.internal.figure.Quantity;
-import grapevine.charts.internal.figure.Range;
-import grapevine.charts.internal.figure.Words;
-import grapevine.charts.internal.render.Shapes;
-import grapevine.charts.internal.render.StillAxis;
-import grapevine.charts.internal.tidy.DataColumn;
-import grapevine.charts.internal.tidy.Layer;
-import grapevine.charts.internal.tidy.PlotKind;
-import grapevine.charts.internal.tidy.PlotOptions.Reference;
+import grapevine.charts.figure.FigureBuilder;
+import grapevine.charts.figure.LogBins;
+import grapevine.charts.figure.Look;
+import grapevine.charts.figure.Quantity;
+import grapevine.charts.figure.Range;
+import grapevine.charts.figure.Words;
+import grapevine.charts.render.Shapes;
+import grapevine.charts.render.StillAxis;
+import grapevine.charts.tidy.DataColumn;
+import grapevine.charts.tidy.Layer;
+import grapevine.charts.tidy.PlotKind;
+import grapevine.charts.tidy.PlotOptions.Reference;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.DoubleStream;

@@ -2,9 +2,9 @@ package grapevine.charts;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.charts.internal.figure.FigureBuilder;
-import grapevine.charts.internal.figure.Theme;
-import grapevine.charts.internal.render.PointLabels;
+import grapevine.charts.figure.FigureBuilder;
+import grapevine.charts.figure.Theme;
+import grapevine.charts.render.PointLabels;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,13 +1,13 @@
 package grapevine.charts;
 
-import grapevine.base.internal.tables.CellFile;
-import grapevine.base.internal.tables.CellRow;
-import grapevine.base.internal.tables.CellText;
-import grapevine.base.internal.tables.TypedCell;
-import grapevine.charts.internal.csv.SpreadsheetCsv;
-import grapevine.charts.internal.render.Paper;
+import grapevine.base.Records;
+import grapevine.base.tables.CellFile;
+import grapevine.base.tables.CellRow;
+import grapevine.base.tables.CellText;
+import grapevine.base.tables.TypedCell;
+import grapevine.charts.csv.SpreadsheetCsv;
+import grapevine.charts.render.Paper;
 import grapevine.core.ConfidenceInterval;
-import grapevine.core.Records;
 import grapevine.core.Verdict;
 import java.io.IOException;
 import java.io.UncheckedIOException;

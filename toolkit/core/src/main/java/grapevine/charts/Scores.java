@@ -1,14 +1,14 @@
 package grapevine.charts;
 
-import grapevine.charts.internal.figure.FigureBuilder;
-import grapevine.charts.internal.figure.Look;
-import grapevine.charts.internal.figure.MissingSeeds;
-import grapevine.charts.internal.figure.Quantity;
-import grapevine.charts.internal.figure.Theme;
-import grapevine.charts.internal.figure.Words;
-import grapevine.charts.internal.tidy.PlotKind;
+import grapevine.charts.figure.FigureBuilder;
+import grapevine.charts.figure.Look;
+import grapevine.charts.figure.MissingSeeds;
+import grapevine.charts.figure.Quantity;
+import grapevine.charts.figure.Theme;
+import grapevine.charts.figure.Words;
+import grapevine.charts.tidy.PlotKind;
 import grapevine.core.History;
-import grapevine.core.internal.MetricTable;
+import grapevine.core.measures.MetricTable;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

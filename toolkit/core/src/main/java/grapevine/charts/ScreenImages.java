@@ -1,10 +1,10 @@
 package grapevine.charts;
 
-import grapevine.charts.internal.figure.Panel;
-import grapevine.charts.internal.render.PageSize;
-import grapevine.charts.internal.render.Palette;
-import grapevine.charts.internal.render.Paper;
-import grapevine.charts.internal.render.Png;
+import grapevine.charts.figure.Panel;
+import grapevine.charts.render.PageSize;
+import grapevine.charts.render.Palette;
+import grapevine.charts.render.Paper;
+import grapevine.charts.render.Png;
 import java.awt.image.BufferedImage;
 import java.util.Base64;
 import java.util.List;

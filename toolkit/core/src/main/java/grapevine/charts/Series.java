@@ -1,11 +1,11 @@
 package grapevine.charts;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.charts.internal.figure.Css;
-import grapevine.charts.internal.figure.FigureBuilder;
-import grapevine.charts.internal.figure.Look;
-import grapevine.charts.internal.figure.Range;
-import grapevine.charts.internal.figure.Thinned;
+import grapevine.charts.figure.Css;
+import grapevine.charts.figure.FigureBuilder;
+import grapevine.charts.figure.Look;
+import grapevine.charts.figure.Range;
+import grapevine.charts.figure.Thinned;
 import grapevine.core.Measurement;
 import java.util.ArrayList;
 import java.util.Arrays;

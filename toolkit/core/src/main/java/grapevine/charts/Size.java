@@ -1,7 +1,7 @@
 package grapevine.charts;
 
-import grapevine.charts.internal.figure.Theme;
-import grapevine.charts.internal.render.PageSize;
+import grapevine.charts.figure.Theme;
+import grapevine.charts.render.PageSize;
 
 /**
  * The size of a chart on paper or on a slide, for {@link Chart#size}. Immutable.

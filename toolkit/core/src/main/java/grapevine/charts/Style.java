@@ -1,17 +1,17 @@
 package grapevine.charts;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.charts.internal.figure.AxisNames;
-import grapevine.charts.internal.figure.Css;
-import grapevine.charts.internal.figure.Look;
-import grapevine.charts.internal.figure.NamedCurve;
-import grapevine.charts.internal.figure.SpareLooks;
-import grapevine.charts.internal.figure.Theme;
+import grapevine.base.Quoted;
+import grapevine.charts.figure.AxisNames;
+import grapevine.charts.figure.Css;
+import grapevine.charts.figure.Look;
+import grapevine.charts.figure.NamedCurve;
+import grapevine.charts.figure.SpareLooks;
+import grapevine.charts.figure.Theme;
 import grapevine.charts.internal.text.Typeface;
 import grapevine.charts.internal.text.Typesetter;
-import grapevine.core.Quoted;
 import java.awt.Color;
 import java.util.ArrayList;
 import java.util.Arrays;

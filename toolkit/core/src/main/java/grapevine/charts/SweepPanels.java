@@ -1,16 +1,16 @@
 package grapevine.charts;
 
-import grapevine.charts.internal.figure.ChartNotes;
-import grapevine.charts.internal.figure.Look;
-import grapevine.charts.internal.figure.Quantity;
-import grapevine.charts.internal.figure.Words;
-import grapevine.charts.internal.tidy.Mark;
-import grapevine.charts.internal.tidy.PlotKind;
-import grapevine.charts.internal.tidy.PlotMapping;
-import grapevine.charts.internal.tidy.PlotRoles;
-import grapevine.charts.internal.tidy.SeedAverages;
+import grapevine.charts.figure.ChartNotes;
+import grapevine.charts.figure.Look;
+import grapevine.charts.figure.Quantity;
+import grapevine.charts.figure.Words;
+import grapevine.charts.tidy.Mark;
+import grapevine.charts.tidy.PlotKind;
+import grapevine.charts.tidy.PlotMapping;
+import grapevine.charts.tidy.PlotRoles;
+import grapevine.charts.tidy.SeedAverages;
 import grapevine.core.History;
-import grapevine.core.internal.evaluation.DerivedMetrics;
+import grapevine.core.evaluation.DerivedMetrics;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,13 +1,13 @@
 package grapevine.charts;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.charts.internal.tidy.PlotData;
-import grapevine.charts.internal.tidy.PlotFactory;
-import grapevine.charts.internal.tidy.PlotKind;
-import grapevine.charts.internal.tidy.PlotMapping;
-import grapevine.charts.internal.tidy.PlotOptions;
-import grapevine.charts.internal.tidy.PlotRoles;
+import grapevine.charts.tidy.PlotData;
+import grapevine.charts.tidy.PlotFactory;
+import grapevine.charts.tidy.PlotKind;
+import grapevine.charts.tidy.PlotMapping;
+import grapevine.charts.tidy.PlotOptions;
+import grapevine.charts.tidy.PlotRoles;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

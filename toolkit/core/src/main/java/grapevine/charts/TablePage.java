@@ -1,9 +1,9 @@
 package grapevine.charts;
 
-import grapevine.charts.internal.card.DecimalColumn;
-import grapevine.charts.internal.figure.Html;
-import grapevine.charts.internal.figure.Quantity;
-import grapevine.charts.internal.figure.Theme;
+import grapevine.charts.card.DecimalColumn;
+import grapevine.charts.figure.Html;
+import grapevine.charts.figure.Quantity;
+import grapevine.charts.figure.Theme;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;

@@ -1,12 +1,12 @@
 package grapevine.charts;
 
-import grapevine.charts.internal.csv.NumberFormats;
-import grapevine.charts.internal.csv.SpreadsheetCsv;
-import grapevine.charts.internal.render.Paper;
+import grapevine.base.Records;
+import grapevine.charts.csv.NumberFormats;
+import grapevine.charts.csv.SpreadsheetCsv;
+import grapevine.charts.render.Paper;
 import grapevine.core.History;
 import grapevine.core.Measurement;
-import grapevine.core.Records;
-import grapevine.core.internal.ColumnNames;
+import grapevine.core.text.ColumnNames;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;

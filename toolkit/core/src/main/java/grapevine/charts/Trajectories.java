@@ -1,14 +1,14 @@
 package grapevine.charts;
 
-import grapevine.charts.internal.figure.Css;
-import grapevine.charts.internal.figure.FigureBuilder;
-import grapevine.charts.internal.figure.LogGaps;
-import grapevine.charts.internal.figure.Look;
-import grapevine.charts.internal.figure.Quantity;
-import grapevine.charts.internal.figure.Range;
-import grapevine.charts.internal.figure.Theme;
-import grapevine.charts.internal.figure.Thinned;
-import grapevine.charts.internal.figure.Words;
+import grapevine.charts.figure.Css;
+import grapevine.charts.figure.FigureBuilder;
+import grapevine.charts.figure.LogGaps;
+import grapevine.charts.figure.Look;
+import grapevine.charts.figure.Quantity;
+import grapevine.charts.figure.Range;
+import grapevine.charts.figure.Theme;
+import grapevine.charts.figure.Thinned;
+import grapevine.charts.figure.Words;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import java.util.Arrays;

@@ -4,7 +4,7 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
-import grapevine.core.internal.NpyHeader;
+import grapevine.core.arrays.NpyHeader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

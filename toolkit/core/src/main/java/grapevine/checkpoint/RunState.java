@@ -2,9 +2,9 @@ package grapevine.checkpoint;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
-import grapevine.base.internal.stored.Added;
-import grapevine.checkpoint.internal.ExchangeStart;
-import grapevine.checkpoint.internal.SavedNetwork;
+import grapevine.base.stored.Added;
+import grapevine.checkpoint.parts.ExchangeStart;
+import grapevine.checkpoint.parts.SavedNetwork;
 import grapevine.core.Algorithm;
 import java.util.List;
 

@@ -5,7 +5,7 @@ import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.types.DataType;
 import grapevine.core.Consensus;
 import grapevine.core.Promise;
-import grapevine.machine.internal.rows.RowCopies;
+import grapevine.machine.rows.RowCopies;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;

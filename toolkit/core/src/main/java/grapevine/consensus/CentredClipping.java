@@ -2,7 +2,7 @@ package grapevine.consensus;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
-import grapevine.base.internal.stored.Added;
+import grapevine.base.stored.Added;
 import grapevine.core.Consensus;
 import grapevine.core.Promise;
 import java.util.EnumSet;

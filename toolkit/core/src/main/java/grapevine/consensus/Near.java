@@ -3,10 +3,10 @@ package grapevine.consensus;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
-import grapevine.core.internal.TooFewRowsException;
-import grapevine.machine.internal.rows.FloatRows;
-import grapevine.machine.internal.rows.GroupSums;
-import grapevine.machine.internal.rows.SortedColumns;
+import grapevine.core.traits.TooFewRowsException;
+import grapevine.machine.rows.FloatRows;
+import grapevine.machine.rows.GroupSums;
+import grapevine.machine.rows.SortedColumns;
 
 /** Selects among the rows that each client merges, shape (g, r, p), some of which may be NaN or infinite. */
 final class Near {

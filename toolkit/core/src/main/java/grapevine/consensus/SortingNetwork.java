@@ -4,7 +4,7 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.index.NDIndex;
-import grapevine.machine.internal.rows.SortedColumns;
+import grapevine.machine.rows.SortedColumns;
 
 /**
  * Sorts each coordinate over a few long rows by minima and maxima of whole rows, which are vectorised; an engine's sort

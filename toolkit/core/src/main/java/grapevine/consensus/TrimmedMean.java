@@ -4,7 +4,7 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import grapevine.core.Consensus;
 import grapevine.core.Promise;
-import grapevine.core.internal.TrimsCoordinates;
+import grapevine.core.traits.TrimsCoordinates;
 import java.util.Set;
 
 /**

@@ -1,6 +1,6 @@
 package grapevine.core;
 
-import grapevine.core.internal.NumberText;
+import grapevine.core.text.NumberText;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;

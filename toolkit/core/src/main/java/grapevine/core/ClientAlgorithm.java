@@ -1,7 +1,7 @@
 package grapevine.core;
 
 import ai.djl.ndarray.NDArray;
-import grapevine.core.internal.PhasedRound;
+import grapevine.core.traits.PhasedRound;
 
 /**
  * An algorithm that is written client by client, as in a paper's pseudocode. This is gossip SGD:

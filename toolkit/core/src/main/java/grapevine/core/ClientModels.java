@@ -1,7 +1,7 @@
 package grapevine.core;
 
 import ai.djl.ndarray.NDArray;
-import grapevine.base.internal.stored.Persistent;
+import grapevine.base.stored.Persistent;
 
 /** The state of a {@link ClientAlgorithm}. The run keeps its memory and further networks beside it. */
 @Persistent("saved runs")

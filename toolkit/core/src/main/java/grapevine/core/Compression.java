@@ -2,7 +2,8 @@ package grapevine.core;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.types.DataType;
-import grapevine.core.internal.Overrides;
+import grapevine.base.Records;
+import grapevine.core.traits.Overrides;
 import java.nio.ByteBuffer;
 import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;

@@ -1,5 +1,6 @@
 package grapevine.core;
 
+import grapevine.base.Records;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Arrays;

@@ -1,8 +1,9 @@
 package grapevine.core;
 
-import grapevine.core.internal.AppendOnlyList;
-import grapevine.core.internal.MetricTable;
-import grapevine.core.internal.NumberText;
+import grapevine.base.AppendOnlyList;
+import grapevine.base.Quoted;
+import grapevine.core.measures.MetricTable;
+import grapevine.core.text.NumberText;
 import java.util.List;
 import java.util.Set;
 

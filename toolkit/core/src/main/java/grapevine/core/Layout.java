@@ -1,14 +1,15 @@
 package grapevine.core;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.index.NDIndex;
 import ai.djl.ndarray.types.Shape;
-import grapevine.base.internal.stored.Added;
-import grapevine.core.internal.NumberText;
+import grapevine.base.Quoted;
+import grapevine.base.stored.Added;
+import grapevine.core.text.NumberText;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

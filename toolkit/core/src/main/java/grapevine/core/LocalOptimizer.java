@@ -1,7 +1,7 @@
 package grapevine.core;
 
 import ai.djl.ndarray.NDArray;
-import grapevine.core.internal.Overrides;
+import grapevine.core.traits.Overrides;
 
 /**
  * Turns the gradient of a local step into a direction, with a buffer per client that starts at zero and

@@ -1,9 +1,10 @@
 package grapevine.core;
 
-import grapevine.base.internal.stored.Added;
-import grapevine.core.internal.CrashedClients;
-import grapevine.core.internal.NumberText;
-import grapevine.core.internal.SiteTests;
+import grapevine.base.Quoted;
+import grapevine.base.stored.Added;
+import grapevine.core.measures.CrashedClients;
+import grapevine.core.measures.SiteTests;
+import grapevine.core.text.NumberText;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;

@@ -1,6 +1,7 @@
 package grapevine.core;
 
 import ai.djl.ndarray.NDArray;
+import grapevine.base.Records;
 import java.util.Optional;
 
 /**

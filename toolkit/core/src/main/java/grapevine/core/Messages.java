@@ -3,6 +3,7 @@ package grapevine.core;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.types.DataType;
+import grapevine.base.Records;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;

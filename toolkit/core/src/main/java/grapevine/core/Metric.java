@@ -1,6 +1,7 @@
 package grapevine.core;
 
-import grapevine.core.internal.ColumnNames;
+import grapevine.base.Quoted;
+import grapevine.core.text.ColumnNames;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 

@@ -1,13 +1,13 @@
 package grapevine.core;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.index.NDIndex;
 import ai.djl.ndarray.types.Shape;
-import grapevine.core.internal.NumberText;
+import grapevine.core.text.NumberText;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;

@@ -1,7 +1,8 @@
 package grapevine.core;
 
 import ai.djl.ndarray.NDArray;
-import grapevine.base.internal.stored.Added;
+import grapevine.base.Records;
+import grapevine.base.stored.Added;
 import grapevine.graph.RoundContext;
 import java.util.List;
 import java.util.random.RandomGenerator;

@@ -1,6 +1,6 @@
 package grapevine.core;
 
-import grapevine.base.internal.stored.Added;
+import grapevine.base.stored.Added;
 import java.util.List;
 
 /**

@@ -1,5 +1,6 @@
 package grapevine.core;
 
+import grapevine.base.Records;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package grapevine.data;
 
-import grapevine.core.Records;
+import grapevine.base.Records;
 import grapevine.data.internal.synthetic.Motion;
 import grapevine.data.internal.synthetic.Wearer;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package grapevine.data;
 
-import grapevine.core.Records;
-import grapevine.data.internal.privacy.RowWise;
-import grapevine.data.internal.tables.Scaling;
+import grapevine.base.Records;
+import grapevine.data.privacy.RowWise;
+import grapevine.data.tables.Scaling;
 import java.util.SplittableRandom;
 
 /**

@@ -1,8 +1,8 @@
 package grapevine.data;
 
-import grapevine.core.Records;
-import grapevine.data.internal.privacy.RowWise;
-import grapevine.data.internal.sampling.Pools;
+import grapevine.base.Records;
+import grapevine.data.privacy.RowWise;
+import grapevine.data.sampling.Pools;
 import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;

@@ -1,7 +1,7 @@
 package grapevine.data;
 
-import grapevine.core.Records;
-import grapevine.data.internal.privacy.RowWise;
+import grapevine.base.Records;
+import grapevine.data.privacy.RowWise;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -1,11 +1,11 @@
 package grapevine.data;
 
-import grapevine.data.internal.io.Memory;
-import grapevine.data.internal.io.PublishedFiles;
-import grapevine.data.internal.io.Reading;
-import grapevine.data.internal.io.Remote;
-import grapevine.data.internal.io.TimeBudget;
-import grapevine.data.internal.privacy.PublicData;
+import grapevine.data.io.Memory;
+import grapevine.data.io.PublishedFiles;
+import grapevine.data.io.Reading;
+import grapevine.data.io.Remote;
+import grapevine.data.io.TimeBudget;
+import grapevine.data.privacy.PublicData;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

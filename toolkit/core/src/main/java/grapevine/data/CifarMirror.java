@@ -1,14 +1,14 @@
 package grapevine.data;
 
-import grapevine.base.internal.files.HeldFiles;
-import grapevine.data.internal.io.Archive;
-import grapevine.data.internal.io.Download;
-import grapevine.data.internal.io.Failover;
-import grapevine.data.internal.io.HubEndpoint;
-import grapevine.data.internal.io.PublishedFiles;
-import grapevine.data.internal.io.Reading;
-import grapevine.data.internal.io.Remote;
-import grapevine.data.internal.io.TimeBudget;
+import grapevine.base.files.HeldFiles;
+import grapevine.data.io.Archive;
+import grapevine.data.io.Download;
+import grapevine.data.io.Failover;
+import grapevine.data.io.HubEndpoint;
+import grapevine.data.io.PublishedFiles;
+import grapevine.data.io.Reading;
+import grapevine.data.io.Remote;
+import grapevine.data.io.TimeBudget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package grapevine.data;
 
-import grapevine.data.internal.io.DuckDb;
+import grapevine.data.io.DuckDb;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

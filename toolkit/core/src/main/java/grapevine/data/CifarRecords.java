@@ -1,6 +1,6 @@
 package grapevine.data;
 
-import grapevine.data.internal.io.Reading;
+import grapevine.data.io.Reading;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,13 +1,13 @@
 package grapevine.data;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.core.Quoted;
-import grapevine.core.internal.gradients.Exposure;
-import grapevine.data.internal.io.Memory;
-import grapevine.data.internal.privacy.RowWise;
-import grapevine.data.internal.tables.SourceInputs;
-import grapevine.data.internal.tables.loading.TextRows;
+import grapevine.base.Quoted;
+import grapevine.core.gradients.Exposure;
+import grapevine.data.io.Memory;
+import grapevine.data.privacy.RowWise;
+import grapevine.data.tables.SourceInputs;
+import grapevine.data.tables.loading.TextRows;
 import java.util.List;
 
 /**

@@ -1,14 +1,14 @@
 package grapevine.data;
 
-import grapevine.base.internal.files.HeldFiles;
-import grapevine.core.UserCache;
-import grapevine.data.internal.io.Archive;
-import grapevine.data.internal.io.Download;
-import grapevine.data.internal.io.FileLocks;
-import grapevine.data.internal.io.MissingDownload;
-import grapevine.data.internal.io.Reading;
-import grapevine.data.internal.io.Remote;
-import grapevine.data.internal.io.TimeBudget;
+import grapevine.base.files.HeldFiles;
+import grapevine.base.files.UserCache;
+import grapevine.data.io.Archive;
+import grapevine.data.io.Download;
+import grapevine.data.io.FileLocks;
+import grapevine.data.io.MissingDownload;
+import grapevine.data.io.Reading;
+import grapevine.data.io.Remote;
+import grapevine.data.io.TimeBudget;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,12 +1,12 @@
 package grapevine.data;
 
-import grapevine.base.internal.stored.Added;
-import grapevine.core.Records;
-import grapevine.data.internal.sampling.Bins;
-import grapevine.data.internal.tables.Metadata;
-import grapevine.data.internal.tables.Scaling;
-import grapevine.data.internal.tables.SourceInputs;
-import grapevine.data.internal.tables.loading.ReaderRules;
+import grapevine.base.Records;
+import grapevine.base.stored.Added;
+import grapevine.data.sampling.Bins;
+import grapevine.data.tables.Metadata;
+import grapevine.data.tables.Scaling;
+import grapevine.data.tables.SourceInputs;
+import grapevine.data.tables.loading.ReaderRules;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;

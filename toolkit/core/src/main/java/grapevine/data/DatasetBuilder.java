@@ -1,21 +1,21 @@
 package grapevine.data;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.core.Quoted;
-import grapevine.core.internal.gradients.Exposure;
-import grapevine.data.internal.formats.FileTree;
-import grapevine.data.internal.formats.RawExamples;
-import grapevine.data.internal.labels.LabelRows;
-import grapevine.data.internal.labels.LabelSpace;
-import grapevine.data.internal.labels.LabelSpace.Kind;
-import grapevine.data.internal.privacy.NoisyStatistics;
-import grapevine.data.internal.privacy.RowHashes;
-import grapevine.data.internal.tables.ColumnEncoding;
-import grapevine.data.internal.tables.Labels;
-import grapevine.data.internal.tables.Scaling;
-import grapevine.data.internal.tables.SourceInputs;
-import grapevine.data.internal.tables.loading.ReaderRules;
+import grapevine.base.Quoted;
+import grapevine.core.gradients.Exposure;
+import grapevine.data.formats.FileTree;
+import grapevine.data.formats.RawExamples;
+import grapevine.data.labels.LabelRows;
+import grapevine.data.labels.LabelSpace;
+import grapevine.data.labels.LabelSpace.Kind;
+import grapevine.data.privacy.NoisyStatistics;
+import grapevine.data.privacy.RowHashes;
+import grapevine.data.tables.ColumnEncoding;
+import grapevine.data.tables.Labels;
+import grapevine.data.tables.Scaling;
+import grapevine.data.tables.SourceInputs;
+import grapevine.data.tables.loading.ReaderRules;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package grapevine.data;
 
-import grapevine.core.Quoted;
-import grapevine.data.internal.labels.LabelSpace;
-import grapevine.data.internal.tables.ColumnSummary;
+import grapevine.base.Quoted;
+import grapevine.data.labels.LabelSpace;
+import grapevine.data.tables.ColumnSummary;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package grapevine.data;
 
-import grapevine.data.internal.io.Memory;
+import grapevine.data.io.Memory;
 import java.util.List;
 
 /** The partition of a source that does not choose one. */

@@ -1,7 +1,7 @@
 package grapevine.data;
 
-import grapevine.core.Records;
-import grapevine.data.internal.io.Reading;
+import grapevine.base.Records;
+import grapevine.data.io.Reading;
 import java.nio.file.Path;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;

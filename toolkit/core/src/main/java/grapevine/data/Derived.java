@@ -1,7 +1,7 @@
 package grapevine.data;
 
-import grapevine.core.Records;
-import grapevine.data.internal.io.Memory;
+import grapevine.base.Records;
+import grapevine.data.io.Memory;
 import java.util.List;
 
 /** Data made from those of another source, whose record component is called {@code source}. */

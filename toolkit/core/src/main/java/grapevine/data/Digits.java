@@ -1,9 +1,9 @@
 package grapevine.data;
 
 import grapevine.core.Engines;
-import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.synthetic.Canvas;
 import grapevine.data.internal.synthetic.Handwriting;
+import grapevine.data.io.Memory;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CancellationException;

@@ -1,6 +1,6 @@
 package grapevine.data;
 
-import grapevine.core.WholeFile;
+import grapevine.base.files.WholeFile;
 import grapevine.data.internal.synthetic.Canvas;
 import java.io.IOException;
 import java.nio.file.Files;

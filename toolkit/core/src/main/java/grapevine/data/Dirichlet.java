@@ -1,6 +1,6 @@
 package grapevine.data;
 
-import grapevine.data.internal.sampling.Pools;
+import grapevine.data.sampling.Pools;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

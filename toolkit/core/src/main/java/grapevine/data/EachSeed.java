@@ -1,7 +1,7 @@
 package grapevine.data;
 
-import grapevine.core.Records;
-import grapevine.data.internal.privacy.RowWise;
+import grapevine.base.Records;
+import grapevine.data.privacy.RowWise;
 
 /**
  * Synthetic data that are drawn anew for each seed of an experiment, so that results vary from seed to seed as they

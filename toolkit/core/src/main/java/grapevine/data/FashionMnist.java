@@ -1,8 +1,8 @@
 package grapevine.data;
 
-import grapevine.data.internal.io.Memory;
-import grapevine.data.internal.io.PublishedFiles;
-import grapevine.data.internal.privacy.PublicData;
+import grapevine.data.io.Memory;
+import grapevine.data.io.PublishedFiles;
+import grapevine.data.privacy.PublicData;
 import java.util.List;
 
 /**

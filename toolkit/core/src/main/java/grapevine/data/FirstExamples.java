@@ -1,7 +1,7 @@
 package grapevine.data;
 
-import grapevine.core.Records;
-import grapevine.data.internal.io.PublishedFiles;
+import grapevine.base.Records;
+import grapevine.data.io.PublishedFiles;
 import java.util.stream.IntStream;
 
 /**

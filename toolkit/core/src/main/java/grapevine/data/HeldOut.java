@@ -1,11 +1,11 @@
 package grapevine.data;
 
-import grapevine.base.internal.Shares;
-import grapevine.base.internal.stored.Transient;
-import grapevine.core.Records;
-import grapevine.data.internal.privacy.RowWise;
-import grapevine.data.internal.tables.SourceInputs;
-import grapevine.data.internal.tables.loading.ReaderRules;
+import grapevine.base.Records;
+import grapevine.base.Shares;
+import grapevine.base.stored.Transient;
+import grapevine.data.privacy.RowWise;
+import grapevine.data.tables.SourceInputs;
+import grapevine.data.tables.loading.ReaderRules;
 import java.util.List;
 
 /**

@@ -1,8 +1,8 @@
 package grapevine.data;
 
-import grapevine.data.internal.io.PublishedFiles;
-import grapevine.data.internal.io.Reading;
-import grapevine.data.internal.io.Remote;
+import grapevine.data.io.PublishedFiles;
+import grapevine.data.io.Reading;
+import grapevine.data.io.Remote;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -1,22 +1,22 @@
 package grapevine.data;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.base.internal.files.FileNames;
-import grapevine.base.internal.stored.Added;
-import grapevine.base.internal.stored.Transient;
-import grapevine.core.Records;
-import grapevine.data.internal.formats.FileTree;
-import grapevine.data.internal.formats.FolderLayout;
-import grapevine.data.internal.formats.ImageFolderReader;
-import grapevine.data.internal.formats.ImageListing;
-import grapevine.data.internal.formats.MaskPairs;
-import grapevine.data.internal.formats.RawExamples;
-import grapevine.data.internal.images.ImageEncoding;
-import grapevine.data.internal.io.Memory;
-import grapevine.data.internal.privacy.RowWise;
-import grapevine.data.internal.tables.UntestedSites;
-import grapevine.data.internal.tables.loading.ReaderRules;
+import grapevine.base.Records;
+import grapevine.base.files.FileNames;
+import grapevine.base.stored.Added;
+import grapevine.base.stored.Transient;
+import grapevine.data.formats.FileTree;
+import grapevine.data.formats.FolderLayout;
+import grapevine.data.formats.ImageFolderReader;
+import grapevine.data.formats.ImageListing;
+import grapevine.data.formats.MaskPairs;
+import grapevine.data.formats.RawExamples;
+import grapevine.data.images.ImageEncoding;
+import grapevine.data.io.Memory;
+import grapevine.data.privacy.RowWise;
+import grapevine.data.tables.UntestedSites;
+import grapevine.data.tables.loading.ReaderRules;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

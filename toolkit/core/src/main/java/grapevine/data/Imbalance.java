@@ -1,6 +1,6 @@
 package grapevine.data;
 
-import grapevine.core.Records;
+import grapevine.base.Records;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.random.RandomGenerator;

@@ -1,11 +1,11 @@
 package grapevine.data;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.data.internal.formats.FileTree;
-import grapevine.data.internal.formats.IndexFile;
-import grapevine.data.internal.io.Memory;
-import grapevine.data.internal.privacy.RowWise;
+import grapevine.data.formats.FileTree;
+import grapevine.data.formats.IndexFile;
+import grapevine.data.io.Memory;
+import grapevine.data.privacy.RowWise;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;

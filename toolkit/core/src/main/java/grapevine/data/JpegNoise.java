@@ -1,10 +1,10 @@
 package grapevine.data;
 
-import grapevine.core.Records;
-import grapevine.data.internal.io.Jpeg;
-import grapevine.data.internal.io.Memory;
-import grapevine.data.internal.privacy.RowWise;
-import grapevine.data.internal.sampling.Pools;
+import grapevine.base.Records;
+import grapevine.data.io.Jpeg;
+import grapevine.data.io.Memory;
+import grapevine.data.privacy.RowWise;
+import grapevine.data.sampling.Pools;
 import java.nio.IntBuffer;
 import java.util.Arrays;
 import java.util.List;

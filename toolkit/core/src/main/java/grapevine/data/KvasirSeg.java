@@ -1,11 +1,11 @@
 package grapevine.data;
 
-import grapevine.core.Records;
-import grapevine.data.internal.io.Memory;
-import grapevine.data.internal.io.PublishedFiles;
-import grapevine.data.internal.io.Remote;
-import grapevine.data.internal.privacy.PublicData;
-import grapevine.data.internal.sampling.Bins;
+import grapevine.base.Records;
+import grapevine.data.io.Memory;
+import grapevine.data.io.PublishedFiles;
+import grapevine.data.io.Remote;
+import grapevine.data.privacy.PublicData;
+import grapevine.data.sampling.Bins;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package grapevine.data;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.data.internal.labels.LabelSpace;
-import grapevine.data.internal.sampling.Bins;
-import grapevine.data.internal.tables.Labels;
-import grapevine.data.internal.tables.Metadata;
+import grapevine.data.labels.LabelSpace;
+import grapevine.data.sampling.Bins;
+import grapevine.data.tables.Labels;
+import grapevine.data.tables.Metadata;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

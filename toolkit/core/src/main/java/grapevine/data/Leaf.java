@@ -1,18 +1,18 @@
 package grapevine.data;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.base.internal.stored.Added;
-import grapevine.base.internal.stored.Transient;
-import grapevine.data.internal.formats.FileTree;
-import grapevine.data.internal.formats.LeafReader;
-import grapevine.data.internal.formats.LeftOutFiles;
-import grapevine.data.internal.formats.RawExamples;
-import grapevine.data.internal.images.ImageEncoding;
-import grapevine.data.internal.io.Memory;
-import grapevine.data.internal.privacy.RowWise;
-import grapevine.data.internal.tables.Labels;
-import grapevine.data.internal.tables.loading.ReaderRules;
+import grapevine.base.stored.Added;
+import grapevine.base.stored.Transient;
+import grapevine.data.formats.FileTree;
+import grapevine.data.formats.LeafReader;
+import grapevine.data.formats.LeftOutFiles;
+import grapevine.data.formats.RawExamples;
+import grapevine.data.images.ImageEncoding;
+import grapevine.data.io.Memory;
+import grapevine.data.privacy.RowWise;
+import grapevine.data.tables.Labels;
+import grapevine.data.tables.loading.ReaderRules;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;

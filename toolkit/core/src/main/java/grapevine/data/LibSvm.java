@@ -1,16 +1,16 @@
 package grapevine.data;
 
-import grapevine.base.internal.files.FileNames;
-import grapevine.base.internal.stored.Added;
-import grapevine.base.internal.stored.Transient;
-import grapevine.core.Records;
-import grapevine.data.internal.formats.FileTree;
-import grapevine.data.internal.formats.LibSvmFile;
-import grapevine.data.internal.formats.RawExamples;
-import grapevine.data.internal.io.Memory;
-import grapevine.data.internal.io.MissingDownload;
-import grapevine.data.internal.privacy.RowWise;
-import grapevine.data.internal.tables.loading.ReaderRules;
+import grapevine.base.Records;
+import grapevine.base.files.FileNames;
+import grapevine.base.stored.Added;
+import grapevine.base.stored.Transient;
+import grapevine.data.formats.FileTree;
+import grapevine.data.formats.LibSvmFile;
+import grapevine.data.formats.RawExamples;
+import grapevine.data.io.Memory;
+import grapevine.data.io.MissingDownload;
+import grapevine.data.privacy.RowWise;
+import grapevine.data.tables.loading.ReaderRules;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,8 +1,8 @@
 package grapevine.data;
 
-import grapevine.core.Records;
-import grapevine.data.internal.io.Memory;
-import grapevine.data.internal.privacy.PublicData;
+import grapevine.base.Records;
+import grapevine.data.io.Memory;
+import grapevine.data.privacy.PublicData;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

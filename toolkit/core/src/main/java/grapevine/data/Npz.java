@@ -1,21 +1,21 @@
 package grapevine.data;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.base.internal.files.FileNames;
-import grapevine.base.internal.stored.Added;
-import grapevine.base.internal.stored.Transient;
-import grapevine.core.Quoted;
-import grapevine.core.WholeFile;
-import grapevine.data.internal.formats.FileTree;
-import grapevine.data.internal.formats.NpzFile;
-import grapevine.data.internal.formats.NpzWriter;
-import grapevine.data.internal.formats.RawExamples;
-import grapevine.data.internal.io.Memory;
-import grapevine.data.internal.labels.LabelRows;
-import grapevine.data.internal.labels.LabelSpace;
-import grapevine.data.internal.privacy.RowWise;
-import grapevine.data.internal.tables.loading.ReaderRules;
+import grapevine.base.Quoted;
+import grapevine.base.files.FileNames;
+import grapevine.base.files.WholeFile;
+import grapevine.base.stored.Added;
+import grapevine.base.stored.Transient;
+import grapevine.data.formats.FileTree;
+import grapevine.data.formats.NpzFile;
+import grapevine.data.formats.NpzWriter;
+import grapevine.data.formats.RawExamples;
+import grapevine.data.io.Memory;
+import grapevine.data.labels.LabelRows;
+import grapevine.data.labels.LabelSpace;
+import grapevine.data.privacy.RowWise;
+import grapevine.data.tables.loading.ReaderRules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package grapevine.data;
 
-import grapevine.data.internal.io.Jpeg;
-import grapevine.data.internal.io.Reading;
+import grapevine.data.io.Jpeg;
+import grapevine.data.io.Reading;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package grapevine.data;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.core.Quoted;
-import grapevine.core.Records;
+import grapevine.base.Quoted;
+import grapevine.base.Records;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;

@@ -1,6 +1,6 @@
 package grapevine.data;
 
-import grapevine.core.internal.PoisonsData;
+import grapevine.core.traits.PoisonsData;
 
 /** Changes the data on which Byzantine clients train, instead of their messages. */
 public interface Poisoning extends PoisonsData {

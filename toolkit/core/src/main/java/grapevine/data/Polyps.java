@@ -1,8 +1,8 @@
 package grapevine.data;
 
-import grapevine.core.Records;
-import grapevine.data.internal.sampling.Bins;
+import grapevine.base.Records;
 import grapevine.data.internal.synthetic.Endoscope;
+import grapevine.data.sampling.Bins;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CancellationException;

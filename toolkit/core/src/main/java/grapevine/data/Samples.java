@@ -1,9 +1,9 @@
 package grapevine.data;
 
-import grapevine.core.Records;
-import grapevine.core.internal.NumberText;
-import grapevine.data.internal.sampling.HoldOut;
-import grapevine.data.internal.tables.loading.ReaderRules;
+import grapevine.base.Records;
+import grapevine.core.text.NumberText;
+import grapevine.data.sampling.HoldOut;
+import grapevine.data.tables.loading.ReaderRules;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 

@@ -1,13 +1,13 @@
 package grapevine.data;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.core.Quoted;
-import grapevine.data.internal.io.Memory;
-import grapevine.data.internal.io.PublishedFiles;
-import grapevine.data.internal.io.Reading;
-import grapevine.data.internal.io.Remote;
-import grapevine.data.internal.privacy.PublicData;
+import grapevine.base.Quoted;
+import grapevine.data.io.Memory;
+import grapevine.data.io.PublishedFiles;
+import grapevine.data.io.Reading;
+import grapevine.data.io.Remote;
+import grapevine.data.privacy.PublicData;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;

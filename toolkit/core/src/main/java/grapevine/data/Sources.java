@@ -1,7 +1,7 @@
 package grapevine.data;
 
-import grapevine.core.Quoted;
-import grapevine.core.Records;
+import grapevine.base.Quoted;
+import grapevine.base.Records;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package grapevine.data;
 
-import grapevine.base.internal.stored.Transient;
-import grapevine.data.internal.io.Memory;
-import grapevine.data.internal.io.Remote;
-import grapevine.data.internal.privacy.PublicData;
-import grapevine.data.internal.tables.loading.ReaderRules;
+import grapevine.base.stored.Transient;
+import grapevine.data.io.Memory;
+import grapevine.data.io.Remote;
+import grapevine.data.privacy.PublicData;
+import grapevine.data.tables.loading.ReaderRules;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package grapevine.data;
 
-import grapevine.core.Records;
-import grapevine.data.internal.privacy.NoisyStatistics;
-import grapevine.data.internal.privacy.Protection;
-import grapevine.data.internal.privacy.RowWise;
-import grapevine.data.internal.tables.Scaling;
+import grapevine.base.Records;
+import grapevine.data.privacy.NoisyStatistics;
+import grapevine.data.privacy.Protection;
+import grapevine.data.privacy.RowWise;
+import grapevine.data.tables.Scaling;
 import java.util.List;
 import java.util.stream.IntStream;
 

@@ -1,11 +1,11 @@
 package grapevine.data;
 
-import grapevine.core.Records;
-import grapevine.data.internal.sampling.Copies;
-import grapevine.data.internal.tables.Metadata;
-import grapevine.data.internal.tables.Scaling;
-import grapevine.data.internal.tables.SourceInputs;
-import grapevine.data.internal.tables.loading.ReaderRules;
+import grapevine.base.Records;
+import grapevine.data.sampling.Copies;
+import grapevine.data.tables.Metadata;
+import grapevine.data.tables.Scaling;
+import grapevine.data.tables.SourceInputs;
+import grapevine.data.tables.loading.ReaderRules;
 import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,15 +1,15 @@
 package grapevine.data;
 
-import grapevine.core.Records;
-import grapevine.data.internal.tables.Dialect;
-import grapevine.data.internal.tables.Metadata;
-import grapevine.data.internal.tables.RowChoices;
-import grapevine.data.internal.tables.Scaling;
-import grapevine.data.internal.tables.SourceInputs;
-import grapevine.data.internal.tables.TableOptions;
-import grapevine.data.internal.tables.loading.EncodedTable;
-import grapevine.data.internal.tables.loading.ReaderRules;
-import grapevine.data.internal.tables.loading.TableReader;
+import grapevine.base.Records;
+import grapevine.data.tables.Dialect;
+import grapevine.data.tables.Metadata;
+import grapevine.data.tables.RowChoices;
+import grapevine.data.tables.Scaling;
+import grapevine.data.tables.SourceInputs;
+import grapevine.data.tables.TableOptions;
+import grapevine.data.tables.loading.EncodedTable;
+import grapevine.data.tables.loading.ReaderRules;
+import grapevine.data.tables.loading.TableReader;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;

@@ -1,17 +1,17 @@
 package grapevine.data;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.base.internal.stored.Added;
-import grapevine.base.internal.stored.Transient;
-import grapevine.core.Records;
-import grapevine.data.internal.formats.FileTree;
-import grapevine.data.internal.io.Memory;
-import grapevine.data.internal.privacy.RowHashes;
-import grapevine.data.internal.privacy.RowWise;
-import grapevine.data.internal.tables.loading.ReaderRules;
-import grapevine.data.internal.tables.loading.SiteFiles;
-import grapevine.data.internal.text.PlainTextReader;
+import grapevine.base.Records;
+import grapevine.base.stored.Added;
+import grapevine.base.stored.Transient;
+import grapevine.data.formats.FileTree;
+import grapevine.data.io.Memory;
+import grapevine.data.privacy.RowHashes;
+import grapevine.data.privacy.RowWise;
+import grapevine.data.tables.loading.ReaderRules;
+import grapevine.data.tables.loading.SiteFiles;
+import grapevine.data.text.PlainTextReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package grapevine.data;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.data.internal.io.Memory;
-import grapevine.data.internal.io.OriginalTexts;
-import grapevine.data.internal.text.WordCounts;
+import grapevine.data.io.Memory;
+import grapevine.data.io.OriginalTexts;
+import grapevine.data.text.WordCounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

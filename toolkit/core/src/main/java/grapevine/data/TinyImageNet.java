@@ -1,10 +1,10 @@
 package grapevine.data;
 
-import grapevine.core.Records;
-import grapevine.data.internal.io.Memory;
-import grapevine.data.internal.io.Reading;
-import grapevine.data.internal.io.Remote;
-import grapevine.data.internal.privacy.PublicData;
+import grapevine.base.Records;
+import grapevine.data.io.Memory;
+import grapevine.data.io.Reading;
+import grapevine.data.io.Remote;
+import grapevine.data.privacy.PublicData;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package grapevine.data;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.data.internal.sampling.Pools;
+import grapevine.data.sampling.Pools;
 import java.util.Arrays;
 import java.util.IntSummaryStatistics;
 import java.util.List;

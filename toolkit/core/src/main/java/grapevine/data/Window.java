@@ -1,6 +1,6 @@
 package grapevine.data;
 
-import grapevine.core.Records;
+import grapevine.base.Records;
 
 /**
  * Makes each example of a table from several consecutive rows, for time series. Its shape is (rows, features), with the

@@ -1,6 +1,6 @@
 package grapevine.data;
 
-import grapevine.core.Records;
+import grapevine.base.Records;
 import java.util.SplittableRandom;
 
 /**

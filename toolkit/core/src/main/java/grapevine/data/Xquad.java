@@ -1,12 +1,12 @@
 package grapevine.data;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonParseException;
-import grapevine.core.Quoted;
-import grapevine.data.internal.io.Reading;
-import grapevine.data.internal.io.Remote;
+import grapevine.base.Quoted;
+import grapevine.data.io.Reading;
+import grapevine.data.io.Remote;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;

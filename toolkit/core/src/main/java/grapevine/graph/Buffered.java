@@ -1,6 +1,6 @@
 package grapevine.graph;
 
-import grapevine.base.internal.stored.Added;
+import grapevine.base.stored.Added;
 import java.util.OptionalDouble;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;

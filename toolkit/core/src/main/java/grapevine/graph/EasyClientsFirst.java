@@ -1,7 +1,7 @@
 package grapevine.graph;
 
-import grapevine.base.internal.Shares;
-import grapevine.graph.internal.DrawsOnline;
+import grapevine.base.Shares;
+import grapevine.graph.files.DrawsOnline;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package grapevine.graph;
 
-import grapevine.base.internal.files.FileNames;
-import grapevine.graph.internal.GraphFile;
+import grapevine.base.files.FileNames;
+import grapevine.graph.files.GraphFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package grapevine.graph;
 
-import grapevine.base.internal.Shares;
+import grapevine.base.Shares;
 import grapevine.graph.SamplingProtocol.Network;
 import grapevine.graph.SamplingProtocol.Outcome;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package grapevine.graph;
 
-import grapevine.base.internal.stored.Added;
-import grapevine.graph.internal.DrawsOnline;
+import grapevine.base.stored.Added;
+import grapevine.graph.files.DrawsOnline;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;

@@ -1,6 +1,6 @@
 package grapevine.graph;
 
-import grapevine.base.internal.stored.Added;
+import grapevine.base.stored.Added;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;

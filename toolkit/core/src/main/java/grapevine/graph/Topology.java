@@ -1,10 +1,10 @@
 package grapevine.graph;
 
-import grapevine.base.internal.files.FileLabels;
-import grapevine.base.internal.files.FileNames;
-import grapevine.base.internal.stored.Added;
-import grapevine.graph.internal.GraphFile;
-import grapevine.graph.internal.NamedGraph;
+import grapevine.base.files.FileLabels;
+import grapevine.base.files.FileNames;
+import grapevine.base.stored.Added;
+import grapevine.graph.files.GraphFile;
+import grapevine.graph.files.NamedGraph;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,12 +1,12 @@
 package grapevine.inference;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.base.internal.files.FileNames;
+import grapevine.base.files.FileNames;
 import grapevine.charts.Tables;
-import grapevine.data.internal.tables.loading.NewRows;
-import grapevine.inference.internal.OutputEncoding;
-import grapevine.inference.internal.OutputEncoding.Kind;
+import grapevine.data.tables.loading.NewRows;
+import grapevine.inference.models.OutputEncoding;
+import grapevine.inference.models.OutputEncoding.Kind;
 import java.nio.file.Path;
 import java.text.DecimalFormat;
 import java.text.DecimalFormatSymbols;

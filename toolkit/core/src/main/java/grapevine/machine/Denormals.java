@@ -1,6 +1,6 @@
 package grapevine.machine;
 
-import grapevine.machine.internal.DenormalMode;
+import grapevine.machine.engines.DenormalMode;
 
 /**
  * Denormal numbers lie between zero and the smallest normal float, about 1e-38. Processors take many times longer to

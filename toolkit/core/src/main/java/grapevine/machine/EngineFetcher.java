@@ -1,7 +1,7 @@
 package grapevine.machine;
 
 import ai.djl.engine.Engine;
-import grapevine.base.internal.files.MavenJars;
+import grapevine.base.files.MavenJars;
 import java.lang.reflect.InvocationTargetException;
 import java.net.URL;
 import java.net.URLClassLoader;

@@ -1,6 +1,6 @@
 package grapevine.machine;
 
-import grapevine.machine.internal.WeightedSums;
+import grapevine.machine.engines.WeightedSums;
 import java.nio.Buffer;
 import java.nio.FloatBuffer;
 

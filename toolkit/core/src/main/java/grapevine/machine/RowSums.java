@@ -3,7 +3,7 @@ package grapevine.machine;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.types.DataType;
-import grapevine.machine.internal.RowBuffers;
+import grapevine.machine.engines.RowBuffers;
 import java.nio.Buffer;
 import java.util.Arrays;
 import java.util.Optional;

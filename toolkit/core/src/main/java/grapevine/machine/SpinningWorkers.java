@@ -1,7 +1,7 @@
 package grapevine.machine;
 
-import grapevine.machine.internal.DenormalMode;
-import grapevine.machine.internal.ProductCache;
+import grapevine.machine.engines.DenormalMode;
+import grapevine.machine.engines.ProductCache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;

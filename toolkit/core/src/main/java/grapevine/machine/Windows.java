@@ -12,7 +12,7 @@ import ai.djl.pytorch.engine.PtNDArray;
 import com.sun.jna.Native;
 import com.sun.jna.Pointer;
 import com.sun.jna.ptr.PointerByReference;
-import grapevine.machine.internal.RowBuffers;
+import grapevine.machine.engines.RowBuffers;
 import java.nio.Buffer;
 import java.nio.ByteBuffer;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package grapevine.machine;
 
-import grapevine.machine.internal.DenormalMode;
+import grapevine.machine.engines.DenormalMode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

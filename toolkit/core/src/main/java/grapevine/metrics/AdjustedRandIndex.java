@@ -1,9 +1,9 @@
 package grapevine.metrics;
 
 import ai.djl.ndarray.types.DataType;
+import grapevine.base.Records;
 import grapevine.core.Classifier;
 import grapevine.core.Metric;
-import grapevine.core.Records;
 import grapevine.core.Snapshot;
 import java.nio.DoubleBuffer;
 import java.util.Arrays;

@@ -1,12 +1,12 @@
 package grapevine.metrics;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import ai.djl.ndarray.NDArray;
+import grapevine.base.Quoted;
 import grapevine.core.Classifier;
-import grapevine.core.Quoted;
-import grapevine.core.internal.RocCurve;
-import grapevine.core.internal.SpareClasses;
+import grapevine.core.measures.RocCurve;
+import grapevine.core.measures.SpareClasses;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

@@ -2,11 +2,11 @@ package grapevine.metrics;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.index.NDIndex;
+import grapevine.base.Records;
 import grapevine.core.Classifier;
 import grapevine.core.Metric;
-import grapevine.core.Records;
 import grapevine.core.Snapshot;
-import grapevine.core.internal.MixedArchitectures;
+import grapevine.core.traits.MixedArchitectures;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;

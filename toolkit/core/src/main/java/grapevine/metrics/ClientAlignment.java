@@ -1,7 +1,7 @@
 package grapevine.metrics;
 
+import grapevine.base.Records;
 import grapevine.core.Metric;
-import grapevine.core.Records;
 import grapevine.core.Snapshot;
 import java.util.Map;
 import java.util.stream.IntStream;

@@ -2,10 +2,10 @@ package grapevine.metrics;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.index.NDIndex;
+import grapevine.base.Records;
 import grapevine.core.Metric;
-import grapevine.core.Records;
 import grapevine.core.Snapshot;
-import grapevine.core.internal.SiteTests;
+import grapevine.core.measures.SiteTests;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;

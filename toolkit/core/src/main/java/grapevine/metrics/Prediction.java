@@ -1,6 +1,6 @@
 package grapevine.metrics;
 
-import grapevine.core.internal.NumberText;
+import grapevine.core.text.NumberText;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.IntFunction;

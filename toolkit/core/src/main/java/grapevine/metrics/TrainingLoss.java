@@ -8,7 +8,7 @@ import grapevine.core.Batch;
 import grapevine.core.Metric;
 import grapevine.core.Snapshot;
 import grapevine.core.Task;
-import grapevine.core.internal.networks.NetworkTask;
+import grapevine.core.networks.NetworkTask;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.OptionalDouble;

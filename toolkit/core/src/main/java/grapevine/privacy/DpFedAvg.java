@@ -1,7 +1,7 @@
 package grapevine.privacy;
 
+import static grapevine.base.Records.require;
 import static grapevine.core.MessageReference.ZERO;
-import static grapevine.core.Records.require;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
@@ -12,11 +12,11 @@ import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.Promise;
 import grapevine.core.Round;
-import grapevine.core.internal.ServerModel;
+import grapevine.core.traits.ServerModel;
 import grapevine.graph.MixingMatrix;
-import grapevine.privacy.internal.accounting.NoisyAggregation;
-import grapevine.privacy.internal.accounting.RenyiAccountant;
-import grapevine.privacy.internal.accounting.SampledGaussian;
+import grapevine.privacy.accounting.NoisyAggregation;
+import grapevine.privacy.accounting.RenyiAccountant;
+import grapevine.privacy.accounting.SampledGaussian;
 import grapevine.privacy.internal.aggregation.NoisyClippedMean;
 import java.util.Set;
 

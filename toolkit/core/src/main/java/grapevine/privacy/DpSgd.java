@@ -1,10 +1,10 @@
 package grapevine.privacy;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import grapevine.core.GradientPrivacy;
-import grapevine.privacy.internal.accounting.RenyiAccountant;
-import grapevine.privacy.internal.accounting.SampledGaussian;
+import grapevine.privacy.accounting.RenyiAccountant;
+import grapevine.privacy.accounting.SampledGaussian;
 import java.util.Map;
 
 /**

@@ -1,6 +1,6 @@
 package grapevine.privacy;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 /** The checks that {@link DpSgd} and {@link DpFedAvg} share. */
 final class PrivacyArguments {

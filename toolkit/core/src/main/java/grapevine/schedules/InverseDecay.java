@@ -1,6 +1,6 @@
 package grapevine.schedules;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import grapevine.core.Schedule;
 

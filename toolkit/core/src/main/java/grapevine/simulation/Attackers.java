@@ -1,10 +1,10 @@
 package grapevine.simulation;
 
+import grapevine.base.Records;
 import grapevine.core.Attack;
 import grapevine.core.RandomStreams;
-import grapevine.core.Records;
 import grapevine.core.ScheduledAttack;
-import grapevine.simulation.internal.plan.ByzantineClients;
+import grapevine.simulation.plan.ByzantineClients;
 import java.util.BitSet;
 import java.util.List;
 

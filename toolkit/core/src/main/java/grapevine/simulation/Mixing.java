@@ -6,8 +6,8 @@ import grapevine.graph.GraphSchedule;
 import grapevine.graph.MetropolisWeights;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Weights;
-import grapevine.simulation.internal.plan.MixingSchedule;
-import grapevine.simulation.internal.plan.Timeline;
+import grapevine.simulation.plan.MixingSchedule;
+import grapevine.simulation.plan.Timeline;
 import java.util.function.Supplier;
 
 /**

@@ -1,8 +1,8 @@
 package grapevine.simulation;
 
 import grapevine.channel.Channel;
-import grapevine.simulation.internal.plan.RoundNetwork;
-import grapevine.simulation.internal.plan.Timeline;
+import grapevine.simulation.plan.RoundNetwork;
+import grapevine.simulation.plan.Timeline;
 
 /**
  * The links of a round, and what happens to messages on them. A run that was forked has had several.

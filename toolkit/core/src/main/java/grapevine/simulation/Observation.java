@@ -1,6 +1,6 @@
 package grapevine.simulation;
 
-import grapevine.base.internal.stored.Added;
+import grapevine.base.stored.Added;
 import grapevine.core.Metric;
 import grapevine.core.Thinning;
 import java.util.List;

@@ -2,12 +2,12 @@ package grapevine.simulation;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
-import grapevine.core.Records;
-import grapevine.core.internal.ReceivedMessage;
-import grapevine.core.internal.RowBuffers;
-import grapevine.simulation.internal.RealPeer;
-import grapevine.simulation.internal.Rows;
-import grapevine.simulation.internal.network.PeerRules;
+import grapevine.base.Records;
+import grapevine.core.arrays.RowBuffers;
+import grapevine.core.traits.ReceivedMessage;
+import grapevine.simulation.network.PeerRules;
+import grapevine.simulation.state.RealPeer;
+import grapevine.simulation.state.Rows;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;

@@ -8,9 +8,9 @@ import grapevine.core.RandomStreams;
 import grapevine.core.Subject;
 import grapevine.core.Task;
 import grapevine.graph.MixingMatrix;
-import grapevine.simulation.internal.cost.Durations;
-import grapevine.simulation.internal.plan.RunPlan;
-import grapevine.simulation.internal.plan.Timeline;
+import grapevine.simulation.cost.Durations;
+import grapevine.simulation.plan.RunPlan;
+import grapevine.simulation.plan.Timeline;
 
 /**
  * Everything that defines a run; equal plans give equal numbers.

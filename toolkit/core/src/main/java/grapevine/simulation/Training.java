@@ -1,13 +1,13 @@
 package grapevine.simulation;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.base.internal.stored.Added;
+import grapevine.base.stored.Added;
 import grapevine.core.Algorithm;
 import grapevine.core.Schedule;
 import grapevine.core.TrainingOption;
 import grapevine.schedules.ConstantRate;
-import grapevine.simulation.internal.plan.TrainingSettings;
+import grapevine.simulation.plan.TrainingSettings;
 import java.util.List;
 
 /**

@@ -3,6 +3,6 @@
  * {@link grapevine.core.Round} of it.
  *
  * <p>Read first: {@link grapevine.simulation.Plan}, {@link grapevine.simulation.Simulation},
- * {@link grapevine.simulation.internal.rounds.SynchronousRounds}.
+ * {@link grapevine.simulation.rounds.SynchronousRounds}.
  */
 package grapevine.simulation;

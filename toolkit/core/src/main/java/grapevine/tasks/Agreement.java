@@ -1,6 +1,6 @@
 package grapevine.tasks;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;

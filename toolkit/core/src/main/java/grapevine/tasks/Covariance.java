@@ -1,6 +1,6 @@
 package grapevine.tasks;
 
-import grapevine.base.internal.stored.Persistent;
+import grapevine.base.stored.Persistent;
 import java.util.Arrays;
 import org.ejml.data.DMatrixRMaj;
 import org.ejml.dense.row.CommonOps_DDRM;

@@ -1,6 +1,6 @@
 package grapevine.tasks;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
@@ -11,18 +11,18 @@ import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Block;
 import grapevine.core.Batch;
 import grapevine.core.Statistics;
-import grapevine.core.internal.networks.Architecture;
-import grapevine.core.internal.networks.FrozenLayers;
-import grapevine.core.internal.networks.NetworkTask;
-import grapevine.core.internal.networks.TaskNetworks;
+import grapevine.core.networks.Architecture;
+import grapevine.core.networks.FrozenLayers;
+import grapevine.core.networks.NetworkTask;
+import grapevine.core.networks.TaskNetworks;
 import grapevine.data.Samples;
-import grapevine.tasks.internal.AdaptedModel;
-import grapevine.tasks.internal.EngineLock;
-import grapevine.tasks.internal.LanguageModel;
-import grapevine.tasks.internal.PyTorchInitializer;
 import grapevine.tasks.internal.network.BlockArchitecture;
 import grapevine.tasks.internal.network.Network;
 import grapevine.tasks.internal.network.WeightLimit;
+import grapevine.tasks.models.AdaptedModel;
+import grapevine.tasks.models.EngineLock;
+import grapevine.tasks.models.LanguageModel;
+import grapevine.tasks.models.PyTorchInitializer;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;

@@ -3,7 +3,7 @@ package grapevine.tasks;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.Shape;
-import grapevine.base.internal.stored.Persistent;
+import grapevine.base.stored.Persistent;
 import grapevine.core.Batch;
 import grapevine.core.Engines;
 import grapevine.core.ExactPosterior;

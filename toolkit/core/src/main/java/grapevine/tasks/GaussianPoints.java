@@ -1,8 +1,8 @@
 package grapevine.tasks;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.base.internal.stored.Persistent;
+import grapevine.base.stored.Persistent;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.SplittableRandom;

@@ -6,7 +6,7 @@ import ai.djl.nn.Block;
 import ai.djl.nn.Blocks;
 import ai.djl.nn.SequentialBlock;
 import ai.djl.nn.pooling.Pool;
-import grapevine.tasks.internal.blocks.MaxPool;
+import grapevine.tasks.blocks.MaxPool;
 
 /** The layers of {@link Models#groupNormCnn}. */
 final class GroupNormCnn {

@@ -8,9 +8,9 @@ import ai.djl.ndarray.types.Shape;
 import ai.djl.training.loss.Loss;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
-import grapevine.tasks.internal.BlockAdapter.Outputs;
-import grapevine.tasks.internal.LanguageModel;
 import grapevine.tasks.internal.network.NeededOutputs;
+import grapevine.tasks.models.BlockAdapter.Outputs;
+import grapevine.tasks.models.LanguageModel;
 import java.util.List;
 
 /**

@@ -1,12 +1,12 @@
 package grapevine.tasks;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import ai.djl.nn.Block;
 import grapevine.data.Source;
-import grapevine.tasks.internal.SourceEncoder;
-import grapevine.tasks.internal.transformer.Transformer;
-import grapevine.tasks.internal.transformer.TransformerSizes;
+import grapevine.tasks.models.SourceEncoder;
+import grapevine.tasks.transformer.Transformer;
+import grapevine.tasks.transformer.TransformerSizes;
 import java.util.function.Supplier;
 
 /**

@@ -3,8 +3,8 @@ package grapevine.tasks;
 import ai.djl.nn.Block;
 import ai.djl.nn.SequentialBlock;
 import ai.djl.nn.norm.BatchNorm;
-import grapevine.core.Records;
-import grapevine.tasks.internal.blocks.KnownFunction;
+import grapevine.base.Records;
+import grapevine.tasks.blocks.KnownFunction;
 import java.util.function.Supplier;
 
 /**

@@ -6,9 +6,9 @@ import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Block;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
-import grapevine.tasks.internal.BlockAdapter.Outputs;
-import grapevine.tasks.internal.blocks.TaskLosses;
+import grapevine.tasks.blocks.TaskLosses;
 import grapevine.tasks.internal.network.NeededOutputs;
+import grapevine.tasks.models.BlockAdapter.Outputs;
 import java.util.List;
 
 /**

@@ -10,9 +10,9 @@ import ai.djl.nn.Block;
 import ai.djl.training.loss.Loss;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
-import grapevine.data.internal.labels.LabelSpace;
-import grapevine.tasks.internal.BlockAdapter.Outputs;
+import grapevine.data.labels.LabelSpace;
 import grapevine.tasks.internal.network.NeededOutputs;
+import grapevine.tasks.models.BlockAdapter.Outputs;
 import java.util.List;
 import java.util.stream.IntStream;
 

@@ -12,7 +12,7 @@ import ai.djl.nn.Parameter;
 import ai.djl.nn.SequentialBlock;
 import ai.djl.nn.convolutional.Conv2d;
 import ai.djl.training.initializer.ConstantInitializer;
-import grapevine.tasks.internal.blocks.MaxPool;
+import grapevine.tasks.blocks.MaxPool;
 import java.util.Arrays;
 import java.util.List;
 

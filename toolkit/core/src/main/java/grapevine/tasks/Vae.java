@@ -10,8 +10,8 @@ import ai.djl.nn.AbstractBlock;
 import ai.djl.nn.Block;
 import ai.djl.training.ParameterStore;
 import ai.djl.util.PairList;
-import grapevine.tasks.internal.blocks.LatentModel;
-import grapevine.tasks.internal.blocks.VaeLoss;
+import grapevine.tasks.blocks.LatentModel;
+import grapevine.tasks.blocks.VaeLoss;
 import java.util.Arrays;
 import java.util.List;
 

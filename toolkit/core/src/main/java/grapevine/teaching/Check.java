@@ -1,7 +1,7 @@
 package grapevine.teaching;
 
-import grapevine.core.internal.FailedChecks;
-import grapevine.core.internal.Thresholds;
+import grapevine.base.FailedChecks;
+import grapevine.core.measures.Thresholds;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package grapevine.teaching;
 
+import grapevine.base.Records;
 import grapevine.core.NotFinite;
-import grapevine.core.Records;
 import grapevine.simulation.Plan;
 import grapevine.simulation.Simulation;
 import java.util.Arrays;

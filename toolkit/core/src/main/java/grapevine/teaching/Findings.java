@@ -1,6 +1,6 @@
 package grapevine.teaching;
 
-import grapevine.core.internal.FailedChecks;
+import grapevine.base.FailedChecks;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

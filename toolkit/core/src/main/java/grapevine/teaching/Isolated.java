@@ -1,12 +1,12 @@
 package grapevine.teaching;
 
-import grapevine.base.internal.stored.Persistent;
+import grapevine.base.stored.Persistent;
 import grapevine.core.Client;
 import grapevine.core.ClientAlgorithm;
 import grapevine.core.Federation;
 import grapevine.core.Server;
-import grapevine.internal.code.StatelessCode;
-import grapevine.simulation.internal.clients.ClientRun;
+import grapevine.lab.code.StatelessCode;
+import grapevine.simulation.clients.ClientRun;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -20,7 +20,7 @@ record Isolated(ClientAlgorithm algorithm) implements ClientAlgorithm {
             + "|(Client|Server|Party)\\.(classCounts|publicBatch|network)\\()");
 
     /** Calls that reach other data, or places that all clients share. */
-    private static final Pattern OUTSIDE = Pattern.compile("grapevine/(\\w+\\.|data/|inference/|(\\w+/)*internal/)"
+    private static final Pattern OUTSIDE = Pattern.compile("grapevine/(\\w+\\.|data/|inference/|base/|\\w+/\\w+/)"
             + "|grapevine/kernel/(?!Display)"
             + "|java/(io/(File|RandomAccessFile)|nio/(file|channels)/|net/|util/(prefs|logging)/)"
             + "|java/lang/(reflect/|invoke/|Thread|Process|System\\.\\w+Propert)"

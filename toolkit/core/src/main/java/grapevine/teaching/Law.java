@@ -7,9 +7,9 @@ import static grapevine.teaching.Trial.farthest;
 import static grapevine.teaching.Trial.mean;
 import static grapevine.teaching.Trial.random;
 
+import grapevine.base.Records;
 import grapevine.core.Algorithm;
 import grapevine.core.Promise;
-import grapevine.core.Records;
 import grapevine.core.Sampler;
 import grapevine.core.Schedule;
 import grapevine.schedules.ConstantRate;

@@ -1,9 +1,9 @@
 package grapevine.teaching;
 
+import grapevine.base.FailedChecks;
+import grapevine.base.Records;
 import grapevine.core.Algorithm;
 import grapevine.core.ClientAlgorithm;
-import grapevine.core.Records;
-import grapevine.core.internal.FailedChecks;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;

@@ -1,12 +1,12 @@
 package grapevine.teaching;
 
+import grapevine.base.Records;
 import grapevine.core.Algorithm;
 import grapevine.core.ClientAlgorithm;
 import grapevine.core.Engines;
 import grapevine.core.NotFinite;
 import grapevine.core.Promise;
 import grapevine.core.RandomStreams;
-import grapevine.core.Records;
 import grapevine.core.Sampler;
 import grapevine.core.Schedule;
 import grapevine.graph.GraphSchedule;

@@ -1,9 +1,9 @@
 package grapevine.training;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
+import grapevine.base.Quoted;
 import grapevine.core.ClassWeighting;
-import grapevine.core.Quoted;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;

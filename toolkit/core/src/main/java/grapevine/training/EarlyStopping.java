@@ -1,12 +1,12 @@
 package grapevine.training;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
+import grapevine.base.Quoted;
 import grapevine.core.Measurement;
-import grapevine.core.Quoted;
 import grapevine.core.StoppingRule;
-import grapevine.core.internal.MetricTable;
-import grapevine.core.internal.Thresholds;
+import grapevine.core.measures.MetricTable;
+import grapevine.core.measures.Thresholds;
 
 /**
  * Stops a run when a metric has not improved for some rounds, and keeps the best one.

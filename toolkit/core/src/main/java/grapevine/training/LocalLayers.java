@@ -1,11 +1,11 @@
 package grapevine.training;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
+import grapevine.base.Quoted;
 import grapevine.core.LocalParameters;
-import grapevine.core.Quoted;
-import grapevine.core.internal.networks.LayeredNames;
-import grapevine.core.internal.networks.NamePatterns;
+import grapevine.core.networks.LayeredNames;
+import grapevine.core.networks.NamePatterns;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;

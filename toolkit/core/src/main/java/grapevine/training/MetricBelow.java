@@ -1,10 +1,10 @@
 package grapevine.training;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import grapevine.core.Measurement;
 import grapevine.core.StoppingRule;
-import grapevine.core.internal.Thresholds;
+import grapevine.core.measures.Thresholds;
 
 /**
  * Stops a run when the mean of a metric over the clients is at most a value: {@code run.until(new

@@ -1,17 +1,17 @@
 package grapevine.training;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
+import grapevine.base.Quoted;
+import grapevine.base.Records;
 import grapevine.core.Layout;
 import grapevine.core.Layout.Slice;
 import grapevine.core.LocalOptimizer;
-import grapevine.core.Quoted;
-import grapevine.core.Records;
-import grapevine.core.internal.networks.ModelPart;
-import grapevine.core.internal.networks.NamePatterns;
+import grapevine.core.networks.ModelPart;
+import grapevine.core.networks.NamePatterns;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

@@ -2,9 +2,9 @@ package grapevine.algorithms;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import grapevine.base.Records;
 import grapevine.channel.Availability;
 import grapevine.core.Algorithm;
-import grapevine.core.Records;
 import grapevine.core.Task;
 import grapevine.fixtures.SmallTasks;
 import grapevine.fixtures.WrappedTask;

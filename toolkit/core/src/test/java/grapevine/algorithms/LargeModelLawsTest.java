@@ -16,7 +16,7 @@ import grapevine.core.Consensus;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.Task;
-import grapevine.core.internal.LooksAhead;
+import grapevine.core.traits.LooksAhead;
 import grapevine.data.Dataset;
 import grapevine.data.Digits;
 import grapevine.fixtures.SmallTasks;

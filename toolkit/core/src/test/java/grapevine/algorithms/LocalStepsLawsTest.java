@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Experiment;
 import grapevine.Run;
+import grapevine.base.Records;
 import grapevine.core.Algorithm;
 import grapevine.core.Promise;
-import grapevine.core.Records;
 import grapevine.core.Task;
 import grapevine.data.Digits;
 import grapevine.data.UnequalDirichlet;

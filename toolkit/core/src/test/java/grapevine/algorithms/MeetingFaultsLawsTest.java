@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.ndarray.NDArray;
 import com.google.gson.JsonNull;
+import grapevine.base.Records;
 import grapevine.channel.Availability;
 import grapevine.channel.Channel;
 import grapevine.channel.Clocks;
@@ -19,7 +20,6 @@ import grapevine.checkpoint.Checkpoint;
 import grapevine.core.Algorithm;
 import grapevine.core.Compression;
 import grapevine.core.RandomStreams;
-import grapevine.core.Records;
 import grapevine.core.Round;
 import grapevine.core.Task;
 import grapevine.fixtures.SmallTasks;

@@ -3,6 +3,7 @@ package grapevine.algorithms;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.base.Records;
 import grapevine.channel.Availability;
 import grapevine.channel.Channel;
 import grapevine.channel.Choco;
@@ -11,7 +12,6 @@ import grapevine.channel.TopK;
 import grapevine.consensus.Geometry;
 import grapevine.core.Algorithm;
 import grapevine.core.LocalWork;
-import grapevine.core.Records;
 import grapevine.core.Task;
 import grapevine.fixtures.SmallTasks;
 import grapevine.fixtures.WrappedTask;

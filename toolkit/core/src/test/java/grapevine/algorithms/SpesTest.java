@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Experiment;
 import grapevine.Run;
+import grapevine.base.Records;
 import grapevine.core.Algorithm;
 import grapevine.core.Layout;
 import grapevine.core.Layout.Slice;
 import grapevine.core.ParameterSubsets;
-import grapevine.core.Records;
 import grapevine.core.Task;
 import grapevine.core.TrainingOption;
 import grapevine.data.Digits;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.base.Records;
 import grapevine.core.Algorithm;
 import grapevine.core.LocalWork;
-import grapevine.core.Records;
 import grapevine.core.Task;
 import grapevine.core.TrainingOption;
 import grapevine.fixtures.SmallTasks;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import grapevine.charts.internal.figure.Look;
+import grapevine.charts.figure.Look;
 import grapevine.core.History;
 import grapevine.fixtures.PrintedChart;
 import grapevine.fixtures.SampleHistories;

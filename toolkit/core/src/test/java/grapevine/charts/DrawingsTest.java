@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import grapevine.charts.internal.figure.GraphLayout;
+import grapevine.charts.figure.GraphLayout;
 import grapevine.fixtures.ChartImage;
 import grapevine.fixtures.PrintedChart;
 import grapevine.graph.Topology;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import grapevine.charts.internal.figure.Css;
-import grapevine.charts.internal.figure.Theme;
+import grapevine.charts.figure.Css;
+import grapevine.charts.figure.Theme;
 import grapevine.core.History;
 import grapevine.fixtures.ChartImage;
 import grapevine.fixtures.SampleHistories;

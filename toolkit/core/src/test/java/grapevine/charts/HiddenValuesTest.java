@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.charts.internal.figure.LogGaps;
-import grapevine.charts.internal.figure.StrictJson;
-import grapevine.charts.internal.figure.Words;
-import grapevine.charts.internal.render.Still;
+import grapevine.charts.figure.LogGaps;
+import grapevine.charts.figure.StrictJson;
+import grapevine.charts.figure.Words;
+import grapevine.charts.render.Still;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import tech.tablesaw.plotly.components.Figure;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.charts.internal.figure.Words;
-import grapevine.charts.internal.render.Palette;
+import grapevine.charts.figure.Words;
+import grapevine.charts.render.Palette;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.fixtures.PrintedChart;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import grapevine.charts.internal.render.Palette;
-import grapevine.charts.internal.render.Png;
+import grapevine.charts.render.Palette;
+import grapevine.charts.render.Png;
 import grapevine.fixtures.SampleHistories;
 import java.awt.Color;
 import java.awt.image.BufferedImage;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.charts.internal.figure.ChartNotes;
-import grapevine.charts.internal.figure.FigureBuilder;
-import grapevine.charts.internal.figure.StrictJson;
-import grapevine.charts.internal.figure.Words;
-import grapevine.charts.internal.render.PageLayout;
-import grapevine.charts.internal.render.PointLabels;
+import grapevine.charts.figure.ChartNotes;
+import grapevine.charts.figure.FigureBuilder;
+import grapevine.charts.figure.StrictJson;
+import grapevine.charts.figure.Words;
+import grapevine.charts.render.PageLayout;
+import grapevine.charts.render.PointLabels;
 import grapevine.fixtures.PrintedChart;
 import grapevine.fixtures.SampleHistories;
 import java.awt.geom.Rectangle2D;

@@ -3,9 +3,9 @@ package grapevine.charts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import grapevine.charts.internal.figure.Panel;
-import grapevine.charts.internal.render.Paper;
-import grapevine.charts.internal.render.Png;
+import grapevine.charts.figure.Panel;
+import grapevine.charts.render.Paper;
+import grapevine.charts.render.Png;
 import grapevine.fixtures.SampleHistories;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;

@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.ndarray.NDManager;
 import com.fasterxml.jackson.databind.JsonNode;
-import grapevine.charts.internal.figure.Look;
-import grapevine.charts.internal.figure.StrictJson;
-import grapevine.charts.internal.figure.Words;
+import grapevine.charts.figure.Look;
+import grapevine.charts.figure.StrictJson;
+import grapevine.charts.figure.Words;
 import grapevine.fixtures.PrintedChart;
 import java.io.IOException;
 import java.io.StringReader;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import grapevine.charts.internal.render.StillAxis;
+import grapevine.charts.render.StillAxis;
 import grapevine.core.History;
 import grapevine.core.Subject;
 import grapevine.fixtures.PrintedChart;

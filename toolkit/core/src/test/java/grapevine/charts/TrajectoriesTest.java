@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import grapevine.charts.internal.figure.Thinned;
+import grapevine.charts.figure.Thinned;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.fixtures.ChartImage;

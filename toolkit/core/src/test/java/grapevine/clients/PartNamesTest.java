@@ -23,7 +23,7 @@ import grapevine.core.Learner;
 import grapevine.core.ParameterSubsets.Range;
 import grapevine.core.Round;
 import grapevine.core.TrainingPass;
-import grapevine.core.internal.networks.ModelPart;
+import grapevine.core.networks.ModelPart;
 import grapevine.graph.Topology;
 import grapevine.privacy.DpSgd;
 import grapevine.training.LocalLayers;

@@ -1,8 +1,8 @@
 package grapevine.combinations;
 
 import grapevine.Experiment;
+import grapevine.base.Records;
 import grapevine.core.Algorithm;
-import grapevine.core.Records;
 import grapevine.graph.Topology;
 import java.util.ArrayList;
 import java.util.List;

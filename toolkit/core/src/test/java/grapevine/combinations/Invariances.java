@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.ndarray.NDArray;
 import grapevine.Run;
+import grapevine.base.Records;
 import grapevine.channel.Choco;
 import grapevine.channel.TopK;
 import grapevine.consensus.CentredClipping;
 import grapevine.consensus.WeightedMean;
 import grapevine.core.Attack;
-import grapevine.core.Records;
 import grapevine.graph.RandomEdges;
 import grapevine.graph.Topology;
 import grapevine.schedules.StepDecay;

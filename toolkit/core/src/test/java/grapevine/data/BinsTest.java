@@ -3,7 +3,7 @@ package grapevine.data;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import grapevine.data.internal.sampling.Bins;
+import grapevine.data.sampling.Bins;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import grapevine.data.internal.io.Reading;
-import grapevine.data.internal.io.Remote;
+import grapevine.data.io.Reading;
+import grapevine.data.io.Remote;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

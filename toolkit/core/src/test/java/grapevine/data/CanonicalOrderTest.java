@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import grapevine.data.internal.sampling.Pools;
+import grapevine.data.sampling.Pools;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;

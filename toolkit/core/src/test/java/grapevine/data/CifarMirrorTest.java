@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.Gson;
-import grapevine.data.internal.io.DuckDb;
-import grapevine.data.internal.io.Remote;
-import grapevine.data.internal.io.TimeBudget;
+import grapevine.data.io.DuckDb;
+import grapevine.data.io.Remote;
+import grapevine.data.io.TimeBudget;
 import grapevine.fixtures.NoRetryPauses;
 import grapevine.fixtures.RawServer;
 import grapevine.fixtures.RawServer.Say;

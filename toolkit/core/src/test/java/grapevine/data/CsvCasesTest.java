@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import grapevine.internal.migration.OldReaders;
+import grapevine.lab.migration.OldReaders;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;

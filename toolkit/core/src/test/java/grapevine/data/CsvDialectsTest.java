@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.gson.Gson;
-import grapevine.data.internal.tables.ColumnEncoding;
-import grapevine.data.internal.tables.TableEncoding;
+import grapevine.data.tables.ColumnEncoding;
+import grapevine.data.tables.TableEncoding;
 import grapevine.fixtures.TestSize;
-import grapevine.internal.migration.OldReaders;
+import grapevine.lab.migration.OldReaders;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.math.BigDecimal;

@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import grapevine.data.internal.io.Archive;
-import grapevine.data.internal.io.Connections;
-import grapevine.data.internal.io.Download;
-import grapevine.data.internal.io.EnvironmentProxies;
-import grapevine.data.internal.io.Remote;
+import grapevine.data.io.Archive;
+import grapevine.data.io.Connections;
+import grapevine.data.io.Download;
+import grapevine.data.io.EnvironmentProxies;
+import grapevine.data.io.Remote;
 import grapevine.fixtures.NoRetryPauses;
 import grapevine.fixtures.RawServer;
 import grapevine.fixtures.SmallDataFiles;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import grapevine.data.internal.tables.TableEncoding;
-import grapevine.data.internal.tables.loading.ReadRows;
+import grapevine.data.tables.TableEncoding;
+import grapevine.data.tables.loading.ReadRows;
 import grapevine.fixtures.StandardError;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import grapevine.data.internal.io.Connections;
-import grapevine.data.internal.io.Download;
-import grapevine.data.internal.io.EnvironmentProxies;
-import grapevine.data.internal.io.Remote;
-import grapevine.data.internal.io.Retries;
+import grapevine.data.io.Connections;
+import grapevine.data.io.Download;
+import grapevine.data.io.EnvironmentProxies;
+import grapevine.data.io.Remote;
+import grapevine.data.io.Retries;
 import grapevine.fixtures.RawServer;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;

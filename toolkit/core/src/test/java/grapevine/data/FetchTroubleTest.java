@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import grapevine.data.internal.io.Remote;
+import grapevine.data.io.Remote;
 import grapevine.fixtures.NoRetryPauses;
 import grapevine.fixtures.RawServer;
 import java.io.ByteArrayOutputStream;

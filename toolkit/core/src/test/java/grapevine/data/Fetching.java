@@ -1,6 +1,6 @@
 package grapevine.data;
 
-import grapevine.data.internal.io.Remote;
+import grapevine.data.io.Remote;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import grapevine.data.internal.io.Remote;
-import grapevine.data.internal.io.Retries;
+import grapevine.data.io.Remote;
+import grapevine.data.io.Retries;
 import grapevine.fixtures.FullDisk;
 import grapevine.fixtures.RawServer;
 import java.io.ByteArrayOutputStream;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import grapevine.data.internal.io.Connections;
-import grapevine.data.internal.io.Download;
-import grapevine.data.internal.io.EnvironmentProxies;
-import grapevine.data.internal.io.Remote;
+import grapevine.data.io.Connections;
+import grapevine.data.io.Download;
+import grapevine.data.io.EnvironmentProxies;
+import grapevine.data.io.Remote;
 import grapevine.fixtures.NoRetryPauses;
 import grapevine.fixtures.RawServer;
 import java.io.IOException;

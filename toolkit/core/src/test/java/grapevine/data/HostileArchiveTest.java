@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import grapevine.data.internal.io.Archive;
-import grapevine.data.internal.io.Reading;
+import grapevine.data.io.Archive;
+import grapevine.data.io.Reading;
 import grapevine.fixtures.RawServer;
 import grapevine.fixtures.SmallDataFiles;
 import java.io.ByteArrayOutputStream;

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import grapevine.core.Records;
-import grapevine.data.internal.formats.ImageFolderReader;
-import grapevine.data.internal.images.ImageEncoding;
-import grapevine.data.internal.tables.loading.ReaderRules;
+import grapevine.base.Records;
+import grapevine.data.formats.ImageFolderReader;
+import grapevine.data.images.ImageEncoding;
+import grapevine.data.tables.loading.ReaderRules;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Experiment;
-import grapevine.core.Records;
-import grapevine.data.internal.images.ImageEncoding;
-import grapevine.data.internal.tables.loading.ReaderRules;
+import grapevine.base.Records;
+import grapevine.data.images.ImageEncoding;
+import grapevine.data.tables.loading.ReaderRules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -12,7 +12,7 @@ import grapevine.Experiment;
 import grapevine.Run;
 import grapevine.fixtures.StandardError;
 import grapevine.inference.TrainedModel;
-import grapevine.internal.migration.OldReaders;
+import grapevine.lab.migration.OldReaders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

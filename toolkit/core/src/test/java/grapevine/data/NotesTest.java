@@ -3,7 +3,7 @@ package grapevine.data;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import grapevine.base.internal.UserNotes;
+import grapevine.base.UserNotes;
 import grapevine.fixtures.StandardError;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

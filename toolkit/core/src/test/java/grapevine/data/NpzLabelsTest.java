@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Experiment;
-import grapevine.core.Records;
-import grapevine.data.internal.tables.loading.ReaderRules;
+import grapevine.base.Records;
+import grapevine.data.tables.loading.ReaderRules;
 import grapevine.fixtures.NpzFiles;
 import java.nio.file.Path;
 import java.util.Arrays;

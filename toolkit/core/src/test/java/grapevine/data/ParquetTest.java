@@ -103,7 +103,7 @@ class ParquetTest {
                 .getLocation()
                 .getPath();
         String coordinates = "\"org.duckdb:duckdb_jdbc:" + jar.replaceFirst(".*duckdb_jdbc-(.*)\\.jar", "$1") + '"';
-        assertTrue(Files.readString(Path.of("src/main/java/grapevine/data/internal/io/DuckDb.java"))
+        assertTrue(Files.readString(Path.of("src/main/java/grapevine/data/io/DuckDb.java"))
                 .contains(coordinates));
     }
 }

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Experiment;
 import grapevine.Run;
-import grapevine.internal.code.Text;
-import grapevine.internal.migration.OldReaders;
+import grapevine.lab.code.Text;
+import grapevine.lab.migration.OldReaders;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;

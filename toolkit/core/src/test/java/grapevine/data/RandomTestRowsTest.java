@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Experiment;
-import grapevine.data.internal.sampling.RandomSplit;
+import grapevine.data.sampling.RandomSplit;
 import grapevine.fixtures.NpzFiles;
-import grapevine.internal.migration.OldReaders;
+import grapevine.lab.migration.OldReaders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import grapevine.data.internal.io.Remote;
+import grapevine.data.io.Remote;
 import grapevine.fixtures.SoftmaxRegression;
 import java.util.Arrays;
 import java.util.List;

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import grapevine.core.Records;
-import grapevine.data.internal.tables.loading.ReadRows;
-import grapevine.data.internal.tables.loading.ReaderRules;
-import grapevine.internal.migration.OldReaders;
+import grapevine.base.Records;
+import grapevine.data.tables.loading.ReadRows;
+import grapevine.data.tables.loading.ReaderRules;
+import grapevine.lab.migration.OldReaders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Run;
-import grapevine.internal.code.Text;
-import grapevine.internal.migration.OldReaders;
+import grapevine.lab.code.Text;
+import grapevine.lab.migration.OldReaders;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;

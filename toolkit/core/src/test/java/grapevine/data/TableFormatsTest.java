@@ -14,8 +14,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.Gson;
-import grapevine.data.internal.tables.loading.NamedColumns;
-import grapevine.data.internal.tables.loading.ReadRows;
+import grapevine.data.tables.loading.NamedColumns;
+import grapevine.data.tables.loading.ReadRows;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package grapevine.data;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import grapevine.data.internal.tables.loading.ReaderRules;
-import grapevine.data.internal.tables.loading.SiteFiles;
-import grapevine.data.internal.tables.loading.TableReader;
+import grapevine.data.tables.loading.ReaderRules;
+import grapevine.data.tables.loading.SiteFiles;
+import grapevine.data.tables.loading.TableReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

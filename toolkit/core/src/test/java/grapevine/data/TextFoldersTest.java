@@ -9,10 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Experiment;
 import grapevine.Run;
-import grapevine.core.Records;
+import grapevine.base.Records;
 import grapevine.data.Texts.Example;
-import grapevine.data.internal.tables.loading.ReaderRules;
-import grapevine.data.internal.text.WordCounts;
+import grapevine.data.tables.loading.ReaderRules;
+import grapevine.data.text.WordCounts;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

@@ -10,7 +10,7 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import grapevine.core.Batch;
 import grapevine.core.Engines;
-import grapevine.data.internal.io.Reading;
+import grapevine.data.io.Reading;
 import grapevine.fixtures.SmallDataFiles;
 import grapevine.tasks.Classification;
 import grapevine.tasks.Models;

@@ -13,8 +13,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import grapevine.data.internal.tables.loading.NamedColumns;
-import grapevine.data.internal.tables.loading.ReadRows;
+import grapevine.data.tables.loading.NamedColumns;
+import grapevine.data.tables.loading.ReadRows;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

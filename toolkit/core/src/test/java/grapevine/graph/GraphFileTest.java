@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Experiment;
 import grapevine.data.Csv;
-import grapevine.graph.internal.GraphFile;
+import grapevine.graph.files.GraphFile;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.Charset;

@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Experiment;
 import grapevine.Run;
-import grapevine.graph.internal.GraphFile;
-import grapevine.graph.internal.NamedGraph;
+import grapevine.graph.files.GraphFile;
+import grapevine.graph.files.NamedGraph;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

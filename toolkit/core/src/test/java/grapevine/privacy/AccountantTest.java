@@ -4,8 +4,8 @@ import static grapevine.fixtures.Refusals.refused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import grapevine.privacy.internal.accounting.RenyiAccountant;
-import grapevine.privacy.internal.accounting.SampledGaussian;
+import grapevine.privacy.accounting.RenyiAccountant;
+import grapevine.privacy.accounting.SampledGaussian;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;

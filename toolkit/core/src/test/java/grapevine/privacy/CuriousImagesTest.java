@@ -22,7 +22,7 @@ import grapevine.channel.Quantized;
 import grapevine.data.Digits;
 import grapevine.graph.GraphSequence;
 import grapevine.graph.Topology;
-import grapevine.privacy.internal.leakage.GradientInversion;
+import grapevine.privacy.leakage.GradientInversion;
 import grapevine.training.LocalLayers;
 import grapevine.training.Momentum;
 import grapevine.training.RandomCrop;

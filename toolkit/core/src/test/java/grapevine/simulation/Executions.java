@@ -1,6 +1,6 @@
 package grapevine.simulation;
 
-import grapevine.simulation.internal.rounds.Execution;
+import grapevine.simulation.rounds.Execution;
 
 /** Lets tests in other packages reach the rounds of a simulation. */
 public final class Executions {

@@ -33,10 +33,10 @@ import grapevine.data.Digits;
 import grapevine.data.Samples;
 import grapevine.data.Sine;
 import grapevine.machine.RawMemory;
-import grapevine.machine.internal.vector.Products;
-import grapevine.tasks.internal.blocks.ChannelDropout;
-import grapevine.tasks.internal.blocks.MaxPool;
-import grapevine.tasks.internal.blocks.TaskLosses;
+import grapevine.machine.vector.Products;
+import grapevine.tasks.blocks.ChannelDropout;
+import grapevine.tasks.blocks.MaxPool;
+import grapevine.tasks.blocks.TaskLosses;
 import grapevine.tasks.internal.network.Network;
 import java.lang.reflect.Field;
 import java.util.Arrays;
@@ -301,7 +301,7 @@ class DirectNetworkTest {
     @ValueSource(booleans = {false, true})
     void aLargeNetworkWithDropoutHasTheMasksOfTheEngine(boolean anotherGenerator) throws ReflectiveOperationException {
         Field imitated =
-                Class.forName("grapevine.tasks.internal.layers.EngineMasks").getDeclaredField("imitated");
+                Class.forName("grapevine.tasks.layers.EngineMasks").getDeclaredField("imitated");
         imitated.setAccessible(true);
         imitated.set(null, anotherGenerator ? false : null); // as with Intel's MKL, or found by a trial
         Supplier<Block> block = () -> classifier(

@@ -5,11 +5,11 @@ import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Block;
 import ai.djl.training.loss.Loss;
-import grapevine.tasks.internal.BlockAdapter.Outputs;
 import grapevine.tasks.internal.network.Learning;
 import grapevine.tasks.internal.network.Lesson;
 import grapevine.tasks.internal.network.NeededOutputs;
 import grapevine.tasks.internal.network.Network;
+import grapevine.tasks.models.BlockAdapter.Outputs;
 import java.util.OptionalDouble;
 
 /** Uses a {@link Network} without a task. */

@@ -25,7 +25,7 @@ import grapevine.data.Polyps;
 import grapevine.data.Samples;
 import grapevine.fixtures.TestEngines;
 import grapevine.fixtures.TestEngines.EngineSource;
-import grapevine.tasks.internal.blocks.MaskLoss;
+import grapevine.tasks.blocks.MaskLoss;
 import grapevine.tasks.internal.network.Network;
 import java.util.Arrays;
 import java.util.List;

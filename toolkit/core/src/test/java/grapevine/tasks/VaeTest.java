@@ -12,7 +12,7 @@ import ai.djl.ndarray.types.Shape;
 import ai.djl.training.ParameterStore;
 import grapevine.core.Engines;
 import grapevine.fixtures.TestEngines.EngineSource;
-import grapevine.tasks.internal.blocks.VaeLoss;
+import grapevine.tasks.blocks.VaeLoss;
 import grapevine.tasks.internal.network.Network;
 import java.util.Arrays;
 import java.util.List;

@@ -46,7 +46,7 @@ class PublicApiCompletionTest {
             notebook.value("%classpath " + classes);
             try (Stream<Path> files = Files.walk(classes)) {
                 files.map(file -> classes.relativize(file).toString())
-                        .filter(name -> name.endsWith(".class") && !name.matches(".*(internal|-info).*"))
+                        .filter(name -> name.endsWith(".class") && name.matches("grapevine.(?!base.|lab.)(\\w+[/\\\\])?[\\w$]+\\.class"))
                         .forEach(name -> names.add(name.replace(".class", "").replaceAll("[/\\\\]", ".")));
             }
         }

@@ -1,9 +1,9 @@
 package grapevine.peers;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.core.Quoted;
-import grapevine.core.Records;
+import grapevine.base.Quoted;
+import grapevine.base.Records;
 import grapevine.data.Source;
 import grapevine.peers.internal.run.LocalSite;
 import grapevine.peers.internal.run.PlanFile;

@@ -1,15 +1,15 @@
 package grapevine.peers;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import grapevine.Experiment;
 import grapevine.PeerSetups;
-import grapevine.base.internal.UserNotes;
-import grapevine.base.internal.files.HeldFiles;
-import grapevine.channel.internal.ClientOrder;
-import grapevine.core.Records;
+import grapevine.base.Records;
+import grapevine.base.UserNotes;
+import grapevine.base.files.HeldFiles;
+import grapevine.channel.files.ClientOrder;
 import grapevine.inference.TrainedModel;
-import grapevine.internal.peers.PeerSetup;
+import grapevine.lab.peers.PeerSetup;
 import grapevine.peers.internal.run.PeerGraph;
 import grapevine.peers.internal.run.PlanFile;
 import grapevine.peers.internal.run.PlanFile.Site;

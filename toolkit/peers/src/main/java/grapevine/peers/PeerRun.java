@@ -1,6 +1,6 @@
 package grapevine.peers;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import grapevine.Run;
 import grapevine.charts.Chart;
@@ -9,8 +9,8 @@ import grapevine.charts.Drawable;
 import grapevine.charts.Live;
 import grapevine.charts.Tables;
 import grapevine.core.History;
-import grapevine.core.internal.MetricTable;
-import grapevine.core.internal.evaluation.TestSample;
+import grapevine.core.evaluation.TestSample;
+import grapevine.core.measures.MetricTable;
 import grapevine.inference.TrainedModel;
 import grapevine.peers.internal.wire.Tally;
 import grapevine.peers.internal.wire.Tally.Count;

@@ -1,9 +1,9 @@
 package grapevine.peers;
 
-import grapevine.base.internal.UserNotes;
+import grapevine.base.UserNotes;
 import grapevine.charts.Live;
 import grapevine.inference.TrainedModel;
-import grapevine.internal.peers.PeerSetup;
+import grapevine.lab.peers.PeerSetup;
 import grapevine.peers.internal.run.LocalSite;
 import grapevine.peers.internal.run.PeerLock;
 import grapevine.peers.internal.run.PeerLoop;

@@ -1,19 +1,19 @@
 package grapevine.pretrained;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import ai.djl.nn.Block;
-import grapevine.base.internal.files.FileNames;
-import grapevine.core.Quoted;
+import grapevine.base.Quoted;
+import grapevine.base.files.FileNames;
 import grapevine.data.Dataset;
 import grapevine.data.Source;
-import grapevine.data.internal.labels.LabelSpace;
-import grapevine.internal.code.Text;
-import grapevine.internal.sources.ImageSizes;
+import grapevine.data.labels.LabelSpace;
+import grapevine.lab.code.Text;
+import grapevine.lab.sources.ImageSizes;
 import grapevine.pretrained.internal.export.ExportedBlock;
 import grapevine.pretrained.internal.export.ExportedFiles;
 import grapevine.pretrained.internal.export.FinalActivation;
-import grapevine.tasks.internal.SourceEncoder;
+import grapevine.tasks.models.SourceEncoder;
 import java.nio.file.Path;
 import java.util.OptionalInt;
 import java.util.function.Supplier;

@@ -1,10 +1,10 @@
 package grapevine.pretrained;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.base.internal.stored.Added;
-import grapevine.base.internal.stored.Transient;
-import grapevine.core.Records;
+import grapevine.base.Records;
+import grapevine.base.stored.Added;
+import grapevine.base.stored.Transient;
 import grapevine.data.Dataset;
 import grapevine.data.Derived;
 import grapevine.data.Partition;
@@ -13,14 +13,14 @@ import grapevine.data.Source;
 import grapevine.data.Standardised;
 import grapevine.data.TextSource;
 import grapevine.data.Texts;
-import grapevine.data.internal.formats.ImageFolderReader;
-import grapevine.data.internal.images.ImageEncoding;
-import grapevine.data.internal.io.Memory;
-import grapevine.data.internal.privacy.RowWise;
-import grapevine.data.internal.tables.Metadata;
-import grapevine.data.internal.tables.loading.ReaderRules;
-import grapevine.inference.internal.InputEncoding;
-import grapevine.internal.sources.ImageSizes;
+import grapevine.data.formats.ImageFolderReader;
+import grapevine.data.images.ImageEncoding;
+import grapevine.data.io.Memory;
+import grapevine.data.privacy.RowWise;
+import grapevine.data.tables.Metadata;
+import grapevine.data.tables.loading.ReaderRules;
+import grapevine.inference.models.InputEncoding;
+import grapevine.lab.sources.ImageSizes;
 import grapevine.pretrained.internal.encoders.FeatureCache;
 import grapevine.pretrained.internal.encoders.Inputs;
 import grapevine.pretrained.internal.encoders.PhotoFiles;

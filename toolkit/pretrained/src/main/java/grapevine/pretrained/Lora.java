@@ -1,19 +1,19 @@
 package grapevine.pretrained;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import ai.djl.nn.Block;
-import grapevine.core.Quoted;
-import grapevine.core.Records;
+import grapevine.base.Quoted;
+import grapevine.base.Records;
 import grapevine.data.Source;
 import grapevine.pretrained.internal.files.Architecture;
 import grapevine.pretrained.internal.files.ModelFiles;
-import grapevine.pretrained.internal.language.Adapters;
-import grapevine.pretrained.internal.language.DecoderConfig;
-import grapevine.pretrained.internal.language.LoraBlock;
-import grapevine.pretrained.internal.language.Projection;
-import grapevine.tasks.internal.SourceEncoder;
-import grapevine.tasks.internal.TextEncoder;
+import grapevine.pretrained.language.Adapters;
+import grapevine.pretrained.language.DecoderConfig;
+import grapevine.pretrained.language.LoraBlock;
+import grapevine.pretrained.language.Projection;
+import grapevine.tasks.models.SourceEncoder;
+import grapevine.tasks.models.TextEncoder;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;

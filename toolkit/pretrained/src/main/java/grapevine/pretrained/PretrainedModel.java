@@ -1,10 +1,10 @@
 package grapevine.pretrained;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.core.Quoted;
-import grapevine.data.internal.io.MissingDownload;
-import grapevine.internal.code.Text;
+import grapevine.base.Quoted;
+import grapevine.data.io.MissingDownload;
+import grapevine.lab.code.Text;
 import grapevine.pretrained.internal.files.ModelFiles;
 import grapevine.pretrained.internal.files.ModelFolder;
 import grapevine.pretrained.internal.hub.Hub;

@@ -1,16 +1,16 @@
 package grapevine.pretrained;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import ai.djl.nn.Block;
 import grapevine.data.Source;
-import grapevine.internal.sources.ImageSizes;
+import grapevine.lab.sources.ImageSizes;
 import grapevine.pretrained.internal.files.ModelFiles;
 import grapevine.pretrained.internal.files.ResNetTensors;
 import grapevine.pretrained.internal.resnet.ImagePreparation;
 import grapevine.pretrained.internal.resnet.ResNetBlock;
 import grapevine.pretrained.internal.resnet.ResNetLayers;
-import grapevine.tasks.internal.SourceEncoder;
+import grapevine.tasks.models.SourceEncoder;
 import java.util.function.Supplier;
 
 /**

@@ -1,18 +1,18 @@
 package grapevine.pretrained;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import ai.djl.nn.Block;
 import grapevine.data.Dataset;
 import grapevine.data.Source;
-import grapevine.data.internal.io.Memory;
-import grapevine.internal.sources.ImageSizes;
+import grapevine.data.io.Memory;
+import grapevine.lab.sources.ImageSizes;
 import grapevine.pretrained.internal.encoders.SegmenterBlock;
 import grapevine.pretrained.internal.files.ModelFiles;
 import grapevine.pretrained.internal.files.ResNetTensors;
 import grapevine.pretrained.internal.resnet.ImagePreparation;
 import grapevine.pretrained.internal.resnet.ResNetLayers;
-import grapevine.tasks.internal.SourceEncoder;
+import grapevine.tasks.models.SourceEncoder;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -1,6 +1,6 @@
 package grapevine.pretrained;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import grapevine.pretrained.internal.encoders.CachedModel;
 import grapevine.pretrained.internal.encoders.SpanReader;

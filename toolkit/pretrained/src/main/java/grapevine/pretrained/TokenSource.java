@@ -1,20 +1,20 @@
 package grapevine.pretrained;
 
-import grapevine.base.internal.UserNotes;
-import grapevine.base.internal.stored.Persistent;
+import grapevine.base.UserNotes;
+import grapevine.base.stored.Persistent;
 import grapevine.data.Dataset;
 import grapevine.data.Derived;
 import grapevine.data.Partition;
 import grapevine.data.Source;
 import grapevine.data.TextSource;
 import grapevine.data.Texts;
-import grapevine.data.internal.io.Memory;
-import grapevine.data.internal.privacy.Protection;
-import grapevine.internal.code.Text;
+import grapevine.data.io.Memory;
+import grapevine.data.privacy.Protection;
+import grapevine.lab.code.Text;
 import grapevine.pretrained.internal.files.ModelFiles;
 import grapevine.pretrained.internal.files.Tokenizer;
-import grapevine.pretrained.internal.language.DecoderConfig;
-import grapevine.tasks.internal.transformer.Passages;
+import grapevine.pretrained.language.DecoderConfig;
+import grapevine.tasks.transformer.Passages;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;

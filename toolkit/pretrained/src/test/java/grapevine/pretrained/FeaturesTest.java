@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import grapevine.Experiment;
 import grapevine.Run;
-import grapevine.core.Records;
+import grapevine.base.Records;
 import grapevine.data.Csv;
 import grapevine.data.Few;
 import grapevine.data.ImageFolder;
@@ -17,7 +17,7 @@ import grapevine.data.Sine;
 import grapevine.data.Source;
 import grapevine.data.Standardised;
 import grapevine.data.TextSource;
-import grapevine.data.internal.tables.loading.ReaderRules;
+import grapevine.data.tables.loading.ReaderRules;
 import grapevine.inference.TrainedModel;
 import grapevine.pretrained.TinyModels.Images;
 import grapevine.pretrained.TinyModels.Sentences;

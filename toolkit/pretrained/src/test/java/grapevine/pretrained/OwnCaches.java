@@ -1,6 +1,6 @@
 package grapevine.pretrained;
 
-import grapevine.data.internal.io.Retries;
+import grapevine.data.io.Retries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import ai.djl.nn.Block;
 import grapevine.core.Batch;
 import grapevine.core.Engines;
 import grapevine.core.LossFunction;
-import grapevine.core.internal.gradients.PassTask;
+import grapevine.core.gradients.PassTask;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
 import grapevine.tasks.Classification;

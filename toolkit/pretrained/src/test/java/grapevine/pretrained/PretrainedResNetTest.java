@@ -12,7 +12,7 @@ import grapevine.data.Digits;
 import grapevine.data.Samples;
 import grapevine.data.Standardised;
 import grapevine.inference.TrainedModel;
-import grapevine.inference.internal.safetensors.SafetensorsReader;
+import grapevine.inference.safetensors.SafetensorsReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -19,7 +19,7 @@ import grapevine.data.Samples;
 import grapevine.data.Source;
 import grapevine.data.Standardised;
 import grapevine.inference.TrainedModel;
-import grapevine.tasks.internal.FrozenEncoder;
+import grapevine.tasks.models.FrozenEncoder;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -18,7 +18,7 @@ import grapevine.Sweep;
 import grapevine.data.Csv;
 import grapevine.data.CsvTexts;
 import grapevine.data.TextSource;
-import grapevine.data.internal.io.Memory;
+import grapevine.data.io.Memory;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;

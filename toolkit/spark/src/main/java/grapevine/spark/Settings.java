@@ -1,7 +1,7 @@
 package grapevine.spark;
 
-import grapevine.base.internal.NoiseSecret;
-import grapevine.machine.internal.gpu.Devices;
+import grapevine.base.NoiseSecret;
+import grapevine.machine.gpu.Devices;
 import grapevine.spark.internal.WorkerCleanup;
 import java.io.File;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package grapevine.spark;
 
 import grapevine.Cluster;
-import grapevine.internal.saving.JobParcel;
+import grapevine.lab.store.JobParcel;
 import java.nio.file.Path;
 import java.util.AbstractMap.SimpleImmutableEntry;
 import java.util.ArrayList;

@@ -15,7 +15,7 @@ import grapevine.Results;
 import grapevine.Sweep;
 import grapevine.algorithms.GradientTracking;
 import grapevine.algorithms.LocalOnly;
-import grapevine.base.internal.NoiseSecret;
+import grapevine.base.NoiseSecret;
 import grapevine.data.Digits;
 import grapevine.privacy.DpSgd;
 import grapevine.tasks.Quadratic;

@@ -1,22 +1,22 @@
 package grapevine.studies;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import ai.djl.nn.Block;
-import grapevine.base.internal.stored.Added;
+import grapevine.base.Records;
+import grapevine.base.stored.Added;
 import grapevine.core.History;
 import grapevine.core.Measurement;
-import grapevine.core.Records;
 import grapevine.data.Dataset;
 import grapevine.data.Source;
-import grapevine.inference.internal.ModelDescription;
+import grapevine.inference.models.ModelDescription;
 import grapevine.studies.internal.Steps;
 import grapevine.studies.internal.experts.MixtureTraining;
 import grapevine.studies.internal.experts.RandomAffinities;
 import grapevine.studies.internal.experts.Routes;
 import grapevine.tasks.Experts;
 import grapevine.tasks.MoeTransformer;
-import grapevine.tasks.internal.Routing;
+import grapevine.tasks.models.Routing;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;

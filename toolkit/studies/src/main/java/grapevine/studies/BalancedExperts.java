@@ -1,18 +1,18 @@
 package grapevine.studies;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import ai.djl.nn.Block;
 import grapevine.core.Engines;
 import grapevine.core.History;
-import grapevine.core.internal.MetricTable;
+import grapevine.core.measures.MetricTable;
 import grapevine.data.Samples;
 import grapevine.inference.TrainedModel;
-import grapevine.inference.internal.ModelDescription;
-import grapevine.inference.internal.Predictor;
+import grapevine.inference.models.ModelDescription;
+import grapevine.inference.models.Predictor;
 import grapevine.studies.internal.experts.Routes;
 import grapevine.tasks.Experts;
-import grapevine.tasks.internal.WholeModel;
+import grapevine.tasks.models.WholeModel;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.function.Supplier;

@@ -1,6 +1,6 @@
 package grapevine.studies;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import ai.djl.nn.Activation;
 import ai.djl.nn.Block;
@@ -10,9 +10,9 @@ import ai.djl.nn.core.Linear;
 import grapevine.core.Engines;
 import grapevine.core.History;
 import grapevine.inference.TrainedModel;
-import grapevine.inference.internal.ModelDescription;
-import grapevine.inference.internal.Predictor;
-import grapevine.inference.internal.safetensors.Tensor;
+import grapevine.inference.models.ModelDescription;
+import grapevine.inference.models.Predictor;
+import grapevine.inference.safetensors.Tensor;
 import grapevine.studies.internal.SmallNet;
 import java.util.LinkedHashMap;
 import java.util.List;

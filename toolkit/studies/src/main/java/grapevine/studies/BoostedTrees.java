@@ -1,8 +1,8 @@
 package grapevine.studies;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.inference.internal.StudyFile;
+import grapevine.inference.models.StudyFile;
 import it.unimi.dsi.fastutil.doubles.DoubleArrayList;
 import it.unimi.dsi.fastutil.ints.IntArrays;
 import java.nio.DoubleBuffer;

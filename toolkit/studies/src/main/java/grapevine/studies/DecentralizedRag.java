@@ -1,10 +1,10 @@
 package grapevine.studies;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.base.internal.files.NaturalOrder;
-import grapevine.core.Quoted;
-import grapevine.core.Records;
+import grapevine.base.Quoted;
+import grapevine.base.Records;
+import grapevine.base.files.NaturalOrder;
 import grapevine.inference.TrainedModel;
 import grapevine.pretrained.Lora;
 import grapevine.pretrained.PretrainedModel;

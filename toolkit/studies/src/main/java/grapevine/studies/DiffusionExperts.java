@@ -1,13 +1,13 @@
 package grapevine.studies;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.base.internal.stored.Persistent;
+import grapevine.base.stored.Persistent;
 import grapevine.charts.Pictures;
 import grapevine.core.History;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
-import grapevine.inference.internal.StudyFile;
+import grapevine.inference.models.StudyFile;
 import grapevine.studies.internal.diffusion.Flow;
 import grapevine.studies.internal.diffusion.FlowTraining;
 import grapevine.studies.internal.diffusion.LatentSpace;

@@ -1,6 +1,6 @@
 package grapevine.studies;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 import static org.ejml.dense.row.CommonOps_DDRM.add;
 import static org.ejml.dense.row.CommonOps_DDRM.apply;
 import static org.ejml.dense.row.CommonOps_DDRM.elementMult;

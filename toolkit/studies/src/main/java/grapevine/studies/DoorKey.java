@@ -1,6 +1,6 @@
 package grapevine.studies;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import grapevine.studies.internal.gbrl.Episodes;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import grapevine.core.History;
 import grapevine.data.Dataset;
 import grapevine.data.Showers;
 import grapevine.data.Source;
-import grapevine.inference.internal.ModelDescription;
+import grapevine.inference.models.ModelDescription;
 
 /**
  * GBNN: a neural network grows by a few hidden units at a time, which learn to correct the errors of the earlier units.

@@ -7,12 +7,12 @@ import static org.ejml.dense.row.CommonOps_DDRM.apply;
 import static org.ejml.dense.row.CommonOps_DDRM.subtract;
 import static org.ejml.dense.row.NormOps_DDRM.normF;
 
-import grapevine.base.internal.Shares;
+import grapevine.base.Shares;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
-import grapevine.data.internal.sampling.Pools;
+import grapevine.data.sampling.Pools;
 import grapevine.studies.BoostedNetwork.Group;
 import grapevine.studies.internal.Adam;
 import grapevine.studies.internal.SmallNet;

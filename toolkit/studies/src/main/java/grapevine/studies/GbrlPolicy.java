@@ -1,10 +1,10 @@
 package grapevine.studies;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.base.internal.stored.Persistent;
+import grapevine.base.stored.Persistent;
 import grapevine.core.History;
-import grapevine.inference.internal.StudyFile;
+import grapevine.inference.models.StudyFile;
 import grapevine.studies.Environment.Observation;
 import grapevine.studies.Environment.Step;
 import grapevine.studies.Gbrl.Learner;

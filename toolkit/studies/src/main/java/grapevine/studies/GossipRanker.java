@@ -1,7 +1,7 @@
 package grapevine.studies;
 
-import static grapevine.core.Records.require;
-import static grapevine.internal.Arguments.required;
+import static grapevine.base.Records.require;
+import static grapevine.lab.setup.Arguments.required;
 
 import grapevine.studies.ClickLog.Click;
 import grapevine.studies.internal.Progress;

@@ -1,11 +1,11 @@
 package grapevine.studies;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 import static grapevine.studies.internal.DoubleVectors.checked;
 
+import grapevine.base.Records;
 import grapevine.core.History;
 import grapevine.core.Measurement;
-import grapevine.core.Records;
 import grapevine.studies.internal.Progress;
 import grapevine.studies.internal.inputsearch.Criterion;
 import grapevine.studies.internal.inputsearch.HybridSearch;

@@ -1,10 +1,10 @@
 package grapevine.studies;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import ai.djl.nn.Block;
+import grapevine.base.Records;
 import grapevine.core.History;
-import grapevine.core.Records;
 import grapevine.data.Partition;
 import grapevine.data.Samples;
 import grapevine.data.Source;

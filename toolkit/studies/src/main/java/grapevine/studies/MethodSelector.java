@@ -1,11 +1,11 @@
 package grapevine.studies;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.core.Quoted;
-import grapevine.core.Records;
-import grapevine.data.internal.tables.loading.NamedColumns;
-import grapevine.data.internal.text.WordCounts;
+import grapevine.base.Quoted;
+import grapevine.base.Records;
+import grapevine.data.tables.loading.NamedColumns;
+import grapevine.data.text.WordCounts;
 import grapevine.studies.internal.Embeddings;
 import grapevine.studies.internal.metainf.Columns;
 import grapevine.studies.internal.metainf.Quantities;

@@ -1,6 +1,6 @@
 package grapevine.studies;
 
-import grapevine.inference.internal.StudyFile;
+import grapevine.inference.models.StudyFile;
 import grapevine.studies.internal.Adam;
 import grapevine.studies.internal.DoubleVectors;
 import grapevine.studies.internal.SmallNet;

@@ -1,6 +1,6 @@
 package grapevine.studies;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 import static grapevine.studies.internal.DoubleVectors.checked;
 import static grapevine.studies.internal.DoubleVectors.dot;
 import static grapevine.studies.internal.DoubleVectors.plus;

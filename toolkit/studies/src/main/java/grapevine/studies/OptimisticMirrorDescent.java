@@ -1,6 +1,6 @@
 package grapevine.studies;
 
-import grapevine.base.internal.stored.Added;
+import grapevine.base.stored.Added;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.studies.internal.Steps;

@@ -1,8 +1,8 @@
 package grapevine.studies;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.core.Quoted;
+import grapevine.base.Quoted;
 import grapevine.data.Xquad.Paragraph;
 import grapevine.data.Xquad.Question;
 import grapevine.studies.internal.rag.Words;

@@ -1,8 +1,8 @@
 package grapevine.studies;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.core.Quoted;
+import grapevine.base.Quoted;
 import grapevine.core.RandomStreams;
 import grapevine.data.Xquad.Question;
 import grapevine.studies.DecentralizedRag.Passage;

@@ -1,9 +1,9 @@
 package grapevine.studies;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
+import grapevine.base.Records;
 import grapevine.core.History;
-import grapevine.core.Records;
 import grapevine.studies.internal.Steps;
 import grapevine.studies.internal.sapo.SwarmRounds;
 import java.util.ArrayList;

@@ -1,16 +1,16 @@
 package grapevine.studies;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+import grapevine.base.Quoted;
+import grapevine.base.files.WholeFile;
 import grapevine.core.History;
 import grapevine.core.Measurement;
-import grapevine.core.Quoted;
-import grapevine.core.WholeFile;
-import grapevine.data.internal.io.FileLocks;
-import grapevine.data.internal.io.Reading;
+import grapevine.data.io.FileLocks;
+import grapevine.data.io.Reading;
 import grapevine.studies.internal.Progress;
 import grapevine.studies.internal.rag.HashChain;
 import grapevine.studies.internal.rag.SigningKey;

@@ -1,10 +1,10 @@
 package grapevine.studies;
 
-import static grapevine.core.Records.require;
-import static grapevine.internal.Arguments.required;
+import static grapevine.base.Records.require;
+import static grapevine.lab.setup.Arguments.required;
 
-import grapevine.core.Quoted;
-import grapevine.data.internal.tables.loading.NamedColumns;
+import grapevine.base.Quoted;
+import grapevine.data.tables.loading.NamedColumns;
 import grapevine.studies.internal.recommendation.Names;
 import grapevine.studies.internal.recommendation.WeightedGraph;
 import java.nio.file.Path;

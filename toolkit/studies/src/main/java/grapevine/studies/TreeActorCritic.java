@@ -1,6 +1,6 @@
 package grapevine.studies;
 
-import grapevine.inference.internal.StudyFile;
+import grapevine.inference.models.StudyFile;
 import grapevine.studies.internal.gbrl.ActorCritic;
 import grapevine.studies.internal.gbrl.PpoSettings;
 import grapevine.studies.internal.gbrl.StateEncoding;

@@ -1,9 +1,9 @@
 package grapevine.studies;
 
-import static grapevine.core.Records.require;
-import static grapevine.internal.Arguments.required;
+import static grapevine.base.Records.require;
+import static grapevine.lab.setup.Arguments.required;
 
-import grapevine.core.Records;
+import grapevine.base.Records;
 import grapevine.studies.SocialNetwork.Like;
 import grapevine.studies.internal.Progress;
 import grapevine.studies.internal.recommendation.LikeWindows;

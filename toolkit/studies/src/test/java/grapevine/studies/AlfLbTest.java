@@ -16,7 +16,7 @@ import grapevine.studies.internal.experts.RandomAffinities;
 import grapevine.studies.internal.experts.Routes;
 import grapevine.tasks.Experts;
 import grapevine.tasks.MoeTransformer;
-import grapevine.tasks.internal.Routing;
+import grapevine.tasks.models.Routing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,12 +10,12 @@ import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import grapevine.base.internal.stored.Added;
-import grapevine.base.internal.stored.Persistent;
-import grapevine.base.internal.stored.Transient;
+import grapevine.base.stored.Added;
+import grapevine.base.stored.Persistent;
+import grapevine.base.stored.Transient;
 import grapevine.checkpoint.RunState;
-import grapevine.internal.migration.Migrations;
-import grapevine.internal.stored.StoredNames;
+import grapevine.lab.formats.StoredNames;
+import grapevine.lab.migration.Migrations;
 import java.io.IOException;
 import java.io.Serializable;
 import java.lang.reflect.RecordComponent;
@@ -192,7 +192,7 @@ class StoredTypesTest {
 
     private static boolean isApi(JavaClass type) {
         return type.getModifiers().contains(JavaModifier.PUBLIC)
-                && !type.getName().contains(".internal.")
+                && type.getPackageName().matches("grapevine(\\.(?!base$|lab$)\\w+)?")
                 && type.getEnclosingClass().map(StoredTypesTest::isApi).orElse(true);
     }
 

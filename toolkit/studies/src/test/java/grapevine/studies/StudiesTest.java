@@ -14,7 +14,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import grapevine.core.History;
 import grapevine.core.Measurement;
-import grapevine.core.internal.MetricTable;
+import grapevine.core.measures.MetricTable;
 import java.io.IOException;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
@@ -125,7 +125,7 @@ class StudiesTest {
                         "grapevine.algorithms..",
                         "grapevine.simulation..",
                         "grapevine.checkpoint..",
-                        "grapevine.charts.internal..")
+                        "grapevine.charts.*..")
                 .check(ROOM);
     }
 

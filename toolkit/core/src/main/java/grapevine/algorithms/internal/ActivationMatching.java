@@ -6,7 +6,7 @@ import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.index.NDIndex;
 import ai.djl.ndarray.types.DataType;
 import grapevine.core.HiddenLayers;
-import grapevine.core.internal.RowBuffers;
+import grapevine.core.arrays.RowBuffers;
 import java.util.stream.IntStream;
 
 /** Reorders the hidden units of other networks so that their activations correlate most with the client's own. */

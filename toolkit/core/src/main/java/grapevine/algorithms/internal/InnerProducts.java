@@ -1,6 +1,6 @@
 package grapevine.algorithms.internal;
 
-import grapevine.core.internal.RowBuffers;
+import grapevine.core.arrays.RowBuffers;
 import java.nio.FloatBuffer;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package grapevine.algorithms.internal;
 
+import grapevine.base.Quoted;
 import grapevine.core.Layout;
 import grapevine.core.Local;
-import grapevine.core.Quoted;
 import java.util.List;
 
 /** For algorithms that treat the last layer class by class. */

@@ -8,7 +8,7 @@ import grapevine.core.HiddenLayers;
 import grapevine.core.Layout.Slice;
 import grapevine.core.Local;
 import grapevine.core.Messages.Message;
-import grapevine.core.internal.ClientJobs;
+import grapevine.core.arrays.ClientJobs;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package grapevine.algorithms.internal;
 
 import grapevine.core.Messages.Message;
-import grapevine.core.internal.RowBuffers;
+import grapevine.core.arrays.RowBuffers;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.DoubleStream;

@@ -4,7 +4,7 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.Shape;
 import grapevine.core.RandomStreams;
-import grapevine.core.internal.RowBuffers;
+import grapevine.core.arrays.RowBuffers;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
 

@@ -1,6 +1,6 @@
 package grapevine.simulation.plain;
 
-import static grapevine.core.Records.with;
+import static grapevine.base.Records.with;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

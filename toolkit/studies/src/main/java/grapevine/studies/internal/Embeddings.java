@@ -1,8 +1,8 @@
 package grapevine.studies.internal;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.core.Quoted;
+import grapevine.base.Quoted;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

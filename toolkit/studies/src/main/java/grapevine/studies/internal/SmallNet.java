@@ -1,6 +1,6 @@
 package grapevine.studies.internal;
 
-import grapevine.inference.internal.StudyFile;
+import grapevine.inference.models.StudyFile;
 import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;

@@ -8,7 +8,7 @@ import ai.djl.nn.convolutional.Conv2d;
 import ai.djl.nn.core.Linear;
 import ai.djl.nn.norm.BatchNorm;
 import ai.djl.nn.norm.Dropout;
-import grapevine.tasks.internal.blocks.ChannelDropout;
+import grapevine.tasks.blocks.ChannelDropout;
 import java.util.Set;
 
 /**

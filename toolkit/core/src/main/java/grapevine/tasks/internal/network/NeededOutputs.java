@@ -2,10 +2,10 @@ package grapevine.tasks.internal.network;
 
 import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Block;
-import grapevine.tasks.internal.BlockAdapter;
-import grapevine.tasks.internal.BlockAdapter.Outputs;
-import grapevine.tasks.internal.NamedBlock;
-import grapevine.tasks.internal.blocks.KnownFunction;
+import grapevine.tasks.blocks.KnownFunction;
+import grapevine.tasks.models.BlockAdapter;
+import grapevine.tasks.models.BlockAdapter.Outputs;
+import grapevine.tasks.models.NamedBlock;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

@@ -6,11 +6,11 @@ import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.index.NDIndex;
 import ai.djl.nn.Parameter;
 import grapevine.core.TrainingPass;
-import grapevine.core.internal.gradients.PassTask;
-import grapevine.machine.internal.Autograd;
-import grapevine.machine.internal.DenormalMode;
-import grapevine.machine.internal.fusion.Fusion;
-import grapevine.tasks.internal.blocks.RowParameters;
+import grapevine.core.gradients.PassTask;
+import grapevine.machine.engines.Autograd;
+import grapevine.machine.engines.DenormalMode;
+import grapevine.machine.fusion.Fusion;
+import grapevine.tasks.blocks.RowParameters;
 import java.util.Map;
 
 /** A network's forward pass on one client's examples, as a user's function sees it. */

@@ -7,7 +7,7 @@ import ai.djl.nn.Parameter;
 import ai.djl.nn.SequentialBlock;
 import ai.djl.nn.core.Linear;
 import ai.djl.training.ParameterStore;
-import grapevine.tasks.internal.blocks.KnownFunction;
+import grapevine.tasks.blocks.KnownFunction;
 import java.util.List;
 import java.util.Map;
 

@@ -6,7 +6,7 @@ import ai.djl.ndarray.index.NDIndex;
 import ai.djl.ndarray.types.Shape;
 import grapevine.core.Statistics;
 import grapevine.machine.Parallel;
-import grapevine.tasks.internal.EngineLock;
+import grapevine.tasks.models.EngineLock;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;

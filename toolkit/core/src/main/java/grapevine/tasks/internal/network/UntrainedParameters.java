@@ -5,7 +5,7 @@ import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.index.NDIndex;
 import ai.djl.nn.Block;
 import ai.djl.nn.Parameter;
-import grapevine.tasks.internal.ParameterRole;
+import grapevine.tasks.models.ParameterRole;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

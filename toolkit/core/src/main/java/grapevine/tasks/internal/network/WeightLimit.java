@@ -4,7 +4,7 @@ import ai.djl.ndarray.NDManager;
 import ai.djl.nn.Block;
 import ai.djl.nn.Parameter;
 import ai.djl.training.initializer.Initializer;
-import grapevine.machine.internal.MemoryLimit;
+import grapevine.machine.engines.MemoryLimit;
 import java.util.IdentityHashMap;
 import java.util.Locale;
 

@@ -9,10 +9,12 @@ import java.util.ConcurrentModificationException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,16 +47,11 @@ final class ObjectSearch {
     /** The wrappers of the records that results hold. One that was read from a file may have found them by name. */
     static Set<String> classesOfCellsIn(List<Object> results) {
         String library = results.get(0).getClass().getPackageName();
-        return search(results, type -> type.isRecord() || belongsTo(library, type)).stream()
+        return search(results, type -> type.isRecord() || type.getName().startsWith(library + ".")).stream()
                 .filter(Record.class::isInstance)
                 .map(part -> wrapper(part.getClass()))
                 .filter(wrapper -> !wrapper.isEmpty())
                 .collect(Collectors.toSet());
-    }
-
-    /** A result may keep its state in the internal packages below its own. */
-    private static boolean belongsTo(String library, Class<?> type) {
-        return type.getPackageName().equals(library) || type.getName().startsWith(library + ".internal.");
     }
 
     private static String wrapper(Class<?> type) {
@@ -88,7 +85,8 @@ final class ObjectSearch {
             if (value instanceof Optional<?> perhaps) return perhaps.stream().toList();
         }
         if (!hasParts.test(value.getClass())) return List.of();
-        return Arrays.stream(value.getClass().getDeclaredFields())
+        return Stream.<Class<?>>iterate(value.getClass(), Objects::nonNull, Class::getSuperclass)
+                .flatMap(type -> Arrays.stream(type.getDeclaredFields()))
                 .filter(field -> !Modifier.isStatic(field.getModifiers())
                         && !field.getType().isPrimitive())
                 .filter(Field::trySetAccessible)

@@ -22,8 +22,8 @@ class ObjectSearchTest {
     @Tag("slow")
     void aRecordOfACellIsFoundInTheInternalStateOfAResult() throws IOException, ReflectiveOperationException {
         compile("REPL", "$JShell$7", "public record Rule() {}");
-        compile("library.internal.running", "State", "Object rule = new REPL.$JShell$7.Rule();");
-        compile("library", "Result", "Object state = new library.internal.running.State();");
+        compile("library.running", "State", "Object rule = new REPL.$JShell$7.Rule();");
+        compile("library", "Result", "Object state = new library.running.State();");
         try (URLClassLoader loader =
                 new URLClassLoader(new URL[] {folder.toUri().toURL()})) {
             Object result = loader.loadClass("library.Result").getConstructor().newInstance();

@@ -1,9 +1,9 @@
 package grapevine.peers.internal.command;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
+import grapevine.base.Quoted;
 import grapevine.charts.Tables;
-import grapevine.core.Quoted;
 import grapevine.peers.Peer;
 import grapevine.peers.PeerRun;
 import grapevine.peers.Peers;

@@ -1,11 +1,11 @@
 package grapevine.peers.internal.run;
 
 import ai.djl.ndarray.NDList;
-import grapevine.core.Records;
+import grapevine.base.Records;
 import grapevine.simulation.Observation;
 import grapevine.simulation.PeerSimulation;
 import grapevine.simulation.Plan;
-import grapevine.simulation.internal.RealPeer;
+import grapevine.simulation.state.RealPeer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

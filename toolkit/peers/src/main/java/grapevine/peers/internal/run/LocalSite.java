@@ -1,15 +1,15 @@
 package grapevine.peers.internal.run;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import grapevine.PeerSetups;
-import grapevine.base.internal.files.HeldFiles;
-import grapevine.core.Quoted;
-import grapevine.core.Records;
+import grapevine.base.Quoted;
+import grapevine.base.Records;
+import grapevine.base.files.HeldFiles;
 import grapevine.data.Source;
-import grapevine.data.internal.tables.loading.ReaderRules;
-import grapevine.internal.migration.OldData;
-import grapevine.internal.peers.PeerSetup;
+import grapevine.data.tables.loading.ReaderRules;
+import grapevine.lab.migration.OldData;
+import grapevine.lab.peers.PeerSetup;
 import grapevine.metrics.ClientScores;
 import grapevine.peers.internal.run.PlanFile.Site;
 import grapevine.peers.internal.wire.KeyPair;

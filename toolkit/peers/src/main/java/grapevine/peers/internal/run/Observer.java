@@ -1,7 +1,7 @@
 package grapevine.peers.internal.run;
 
-import grapevine.base.internal.files.HeldFiles;
-import grapevine.internal.peers.PeerSetup;
+import grapevine.base.files.HeldFiles;
+import grapevine.lab.peers.PeerSetup;
 import grapevine.peers.internal.wire.Absence;
 import grapevine.peers.internal.wire.Contact;
 import grapevine.peers.internal.wire.Tally;

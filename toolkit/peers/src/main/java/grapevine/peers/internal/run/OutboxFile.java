@@ -1,9 +1,9 @@
 package grapevine.peers.internal.run;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.base.internal.files.HeldFiles;
-import grapevine.core.WholeFile;
+import grapevine.base.files.HeldFiles;
+import grapevine.base.files.WholeFile;
 import grapevine.peers.internal.wire.Outbox;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;

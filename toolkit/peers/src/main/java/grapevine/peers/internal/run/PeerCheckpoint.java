@@ -1,6 +1,6 @@
 package grapevine.peers.internal.run;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import com.google.gson.Gson;
 import grapevine.checkpoint.Checkpoint;

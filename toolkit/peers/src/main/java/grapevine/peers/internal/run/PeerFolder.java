@@ -1,6 +1,6 @@
 package grapevine.peers.internal.run;
 
-import grapevine.base.internal.files.HeldFiles;
+import grapevine.base.files.HeldFiles;
 import grapevine.peers.internal.wire.Contact;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package grapevine.peers.internal.run;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,17 +1,17 @@
 package grapevine.peers.internal.run;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import ai.djl.ndarray.NDList;
-import grapevine.base.internal.NoiseSecret;
-import grapevine.base.internal.stored.Added;
-import grapevine.base.internal.stored.Persistent;
+import grapevine.base.NoiseSecret;
+import grapevine.base.Records;
+import grapevine.base.stored.Added;
+import grapevine.base.stored.Persistent;
 import grapevine.core.History;
 import grapevine.core.Measurement;
-import grapevine.core.Records;
-import grapevine.core.internal.evaluation.TestSample;
-import grapevine.core.internal.gradients.ClippedGradients;
-import grapevine.internal.peers.PeerSetup;
+import grapevine.core.evaluation.TestSample;
+import grapevine.core.gradients.ClippedGradients;
+import grapevine.lab.peers.PeerSetup;
 import grapevine.peers.internal.wire.Contact;
 import grapevine.peers.internal.wire.CurveTransport;
 import grapevine.peers.internal.wire.Neighbourhood;
@@ -25,7 +25,7 @@ import grapevine.peers.internal.wire.Tally.Count;
 import grapevine.simulation.PeerSimulation;
 import grapevine.simulation.Plan;
 import grapevine.simulation.Simulation;
-import grapevine.simulation.internal.RealPeer;
+import grapevine.simulation.state.RealPeer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

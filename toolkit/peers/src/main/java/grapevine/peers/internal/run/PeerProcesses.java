@@ -1,6 +1,6 @@
 package grapevine.peers.internal.run;
 
-import grapevine.base.internal.UserNotes;
+import grapevine.base.UserNotes;
 import io.github.classgraph.ClassGraph;
 import java.io.File;
 import java.io.IOException;

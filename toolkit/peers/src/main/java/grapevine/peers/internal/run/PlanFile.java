@@ -1,13 +1,13 @@
 package grapevine.peers.internal.run;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.annotations.SerializedName;
-import grapevine.base.internal.stored.Persistent;
-import grapevine.core.Quoted;
-import grapevine.core.WholeFile;
+import grapevine.base.Quoted;
+import grapevine.base.files.WholeFile;
+import grapevine.base.stored.Persistent;
 import grapevine.peers.internal.wire.Contact;
 import java.io.IOException;
 import java.io.InputStream;

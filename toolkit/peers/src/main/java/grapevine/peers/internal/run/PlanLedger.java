@@ -1,12 +1,12 @@
 package grapevine.peers.internal.run;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
-import grapevine.base.internal.stored.Persistent;
-import grapevine.core.WholeFile;
-import grapevine.privacy.internal.accounting.SampledGaussian;
+import grapevine.base.files.WholeFile;
+import grapevine.base.stored.Persistent;
+import grapevine.privacy.accounting.SampledGaussian;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

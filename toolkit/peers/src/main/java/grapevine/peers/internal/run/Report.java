@@ -1,6 +1,6 @@
 package grapevine.peers.internal.run;
 
-import grapevine.base.internal.files.HeldFiles;
+import grapevine.base.files.HeldFiles;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;

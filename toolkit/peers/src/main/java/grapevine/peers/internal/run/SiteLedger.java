@@ -1,10 +1,10 @@
 package grapevine.peers.internal.run;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import grapevine.core.GradientPrivacy;
 import grapevine.peers.internal.wire.PeerStopped;
-import grapevine.privacy.internal.accounting.RenyiAccountant;
+import grapevine.privacy.accounting.RenyiAccountant;
 import grapevine.simulation.Plan;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package grapevine.peers.internal.run;
 
-import grapevine.base.internal.UserNotes;
+import grapevine.base.UserNotes;
 import grapevine.peers.internal.wire.PeerStopped;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package grapevine.peers.internal.run;
 
-import grapevine.internal.peers.PeerSetup;
+import grapevine.lab.peers.PeerSetup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

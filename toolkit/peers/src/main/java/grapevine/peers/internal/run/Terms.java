@@ -1,10 +1,10 @@
 package grapevine.peers.internal.run;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.base.internal.stored.Added;
-import grapevine.base.internal.stored.Persistent;
-import grapevine.internal.peers.PeerSetup;
+import grapevine.base.stored.Added;
+import grapevine.base.stored.Persistent;
+import grapevine.lab.peers.PeerSetup;
 import grapevine.simulation.PeerSimulation;
 import grapevine.simulation.Plan;
 import java.time.Duration;

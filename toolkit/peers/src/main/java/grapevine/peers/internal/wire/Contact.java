@@ -1,8 +1,8 @@
 package grapevine.peers.internal.wire;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.core.Quoted;
+import grapevine.base.Quoted;
 
 /**
  * Where a peer listens, and the key with which it proves who it is.

@@ -1,9 +1,9 @@
 package grapevine.peers.internal.wire;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.base.internal.files.FileAccess;
-import grapevine.core.Quoted;
+import grapevine.base.Quoted;
+import grapevine.base.files.FileAccess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -155,7 +155,7 @@ public final class Neighbourhood implements AutoCloseable {
     }
 
     /**
-     * As in {@link grapevine.simulation.internal.RealPeer#exchange}.
+     * As in {@link grapevine.simulation.state.RealPeer#exchange}.
      *
      * @throws PeerStopped if the round cannot go on
      */

@@ -1,6 +1,6 @@
 package grapevine.peers.internal.wire;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import ai.djl.ndarray.NDList;
 import grapevine.peers.internal.wire.Packet.Kind;

@@ -1,6 +1,6 @@
 package grapevine.peers.internal.wire;
 
-import grapevine.base.internal.stored.Persistent;
+import grapevine.base.stored.Persistent;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package grapevine.pretrained.internal.encoders;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;

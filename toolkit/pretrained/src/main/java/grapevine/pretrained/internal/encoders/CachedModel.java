@@ -3,7 +3,7 @@ package grapevine.pretrained.internal.encoders;
 import ai.djl.ndarray.NDManager;
 import grapevine.core.Engines;
 import grapevine.data.DataFolder;
-import grapevine.data.internal.io.Reading;
+import grapevine.data.io.Reading;
 import grapevine.machine.Parallel;
 import grapevine.pretrained.internal.files.ModelFiles;
 import java.io.IOException;

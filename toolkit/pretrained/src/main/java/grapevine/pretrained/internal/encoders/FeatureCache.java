@@ -1,12 +1,12 @@
 package grapevine.pretrained.internal.encoders;
 
 import ai.djl.ndarray.NDManager;
-import grapevine.base.internal.UserNotes;
+import grapevine.base.UserNotes;
+import grapevine.base.files.UserCache;
 import grapevine.core.Engines;
-import grapevine.core.UserCache;
 import grapevine.data.DataFolder;
-import grapevine.data.internal.io.FileLocks;
-import grapevine.data.internal.io.Reading;
+import grapevine.data.io.FileLocks;
+import grapevine.data.io.Reading;
 import grapevine.machine.Parallel;
 import grapevine.machine.Workers;
 import grapevine.pretrained.internal.files.ModelFiles;

@@ -1,7 +1,7 @@
 package grapevine.pretrained.internal.encoders;
 
 import ai.djl.ndarray.NDManager;
-import grapevine.data.internal.images.ImageEncoding;
+import grapevine.data.images.ImageEncoding;
 import grapevine.machine.TorchScript;
 import grapevine.pretrained.internal.files.ModelFiles;
 import grapevine.pretrained.internal.files.ResNetTensors;

@@ -2,7 +2,7 @@ package grapevine.pretrained.internal.encoders;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
-import grapevine.core.Quoted;
+import grapevine.base.Quoted;
 import grapevine.pretrained.internal.files.Json;
 import grapevine.pretrained.internal.files.ModelFiles;
 import grapevine.pretrained.internal.files.Tokenizer;

@@ -1,6 +1,6 @@
 package grapevine.pretrained.internal.export;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import grapevine.pretrained.internal.export.Operator.Argument;
 import grapevine.pretrained.internal.files.Json;

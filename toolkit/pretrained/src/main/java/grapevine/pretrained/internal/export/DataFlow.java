@@ -1,6 +1,6 @@
 package grapevine.pretrained.internal.export;
 
-import grapevine.core.internal.networks.ModelPart;
+import grapevine.core.networks.ModelPart;
 import grapevine.pretrained.internal.export.StoredTensor.Role;
 import java.util.ArrayList;
 import java.util.Collections;

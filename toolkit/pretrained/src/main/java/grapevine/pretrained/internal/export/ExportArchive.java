@@ -1,8 +1,8 @@
 package grapevine.pretrained.internal.export;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.base.internal.files.LfsPointer;
+import grapevine.base.files.LfsPointer;
 import grapevine.pretrained.internal.files.Json;
 import java.io.EOFException;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package grapevine.pretrained.internal.export;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import ai.djl.engine.EngineException;
 import ai.djl.ndarray.NDArray;
@@ -14,16 +14,16 @@ import ai.djl.nn.Parameter;
 import ai.djl.training.ParameterStore;
 import ai.djl.util.PairList;
 import grapevine.machine.TorchScript;
-import grapevine.tasks.internal.EmbeddingBlock;
-import grapevine.tasks.internal.FeatureBlock;
-import grapevine.tasks.internal.FixedInputBlock;
-import grapevine.tasks.internal.GivenMasks;
-import grapevine.tasks.internal.NamedBlock;
-import grapevine.tasks.internal.OrderedBlock;
-import grapevine.tasks.internal.layers.DirectBlock;
-import grapevine.tasks.internal.layers.Layer;
-import grapevine.tasks.internal.layers.LayerBuilder;
-import grapevine.tasks.internal.layers.UnsupportedLayer;
+import grapevine.tasks.layers.DirectBlock;
+import grapevine.tasks.layers.Layer;
+import grapevine.tasks.layers.LayerBuilder;
+import grapevine.tasks.layers.UnsupportedLayer;
+import grapevine.tasks.models.EmbeddingBlock;
+import grapevine.tasks.models.FeatureBlock;
+import grapevine.tasks.models.FixedInputBlock;
+import grapevine.tasks.models.GivenMasks;
+import grapevine.tasks.models.NamedBlock;
+import grapevine.tasks.models.OrderedBlock;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package grapevine.pretrained.internal.export;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.data.internal.io.Reading;
+import grapevine.data.io.Reading;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ref.SoftReference;

@@ -1,10 +1,10 @@
 package grapevine.pretrained.internal.export;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import ai.djl.nn.Parameter;
 import com.sun.management.OperatingSystemMXBean;
-import grapevine.data.internal.images.ImageEncoding;
+import grapevine.data.images.ImageEncoding;
 import grapevine.pretrained.internal.export.StoredTensor.Role;
 import grapevine.pretrained.internal.files.Json;
 import java.lang.management.ManagementFactory;

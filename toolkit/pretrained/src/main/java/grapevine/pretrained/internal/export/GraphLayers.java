@@ -1,17 +1,17 @@
 package grapevine.pretrained.internal.export;
 
-import static grapevine.tasks.internal.layers.UnsupportedLayer.unless;
+import static grapevine.tasks.layers.UnsupportedLayer.unless;
 
 import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Parameter;
-import grapevine.core.Quoted;
-import grapevine.tasks.internal.layers.ActivationLayer;
-import grapevine.tasks.internal.layers.ActivationLayer.Function;
-import grapevine.tasks.internal.layers.Layer;
-import grapevine.tasks.internal.layers.LayerBuilder;
-import grapevine.tasks.internal.layers.Sequence;
-import grapevine.tasks.internal.layers.ShapedLayer;
-import grapevine.tasks.internal.layers.UnsupportedLayer;
+import grapevine.base.Quoted;
+import grapevine.tasks.layers.ActivationLayer;
+import grapevine.tasks.layers.ActivationLayer.Function;
+import grapevine.tasks.layers.Layer;
+import grapevine.tasks.layers.LayerBuilder;
+import grapevine.tasks.layers.Sequence;
+import grapevine.tasks.layers.ShapedLayer;
+import grapevine.tasks.layers.UnsupportedLayer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

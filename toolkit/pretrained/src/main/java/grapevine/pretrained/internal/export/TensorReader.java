@@ -1,6 +1,6 @@
 package grapevine.pretrained.internal.export;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import grapevine.pretrained.internal.export.StoredTensor.Role;

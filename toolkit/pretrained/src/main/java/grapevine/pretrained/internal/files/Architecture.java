@@ -1,6 +1,6 @@
 package grapevine.pretrained.internal.files;
 
-import grapevine.core.Quoted;
+import grapevine.base.Quoted;
 import java.util.Locale;
 
 /** The kinds of networks that Grapevine builds from a config.json. */

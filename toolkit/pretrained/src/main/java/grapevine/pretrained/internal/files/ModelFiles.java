@@ -1,15 +1,15 @@
 package grapevine.pretrained.internal.files;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import com.sun.management.OperatingSystemMXBean;
-import grapevine.core.Quoted;
-import grapevine.data.internal.io.Reading;
-import grapevine.inference.internal.safetensors.SafetensorsReader;
+import grapevine.base.Quoted;
+import grapevine.data.io.Reading;
+import grapevine.inference.safetensors.SafetensorsReader;
 import grapevine.machine.RawMemory;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package grapevine.pretrained.internal.files;
 
-import grapevine.data.internal.io.Reading;
+import grapevine.data.io.Reading;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package grapevine.pretrained.internal.files;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
-import grapevine.core.Quoted;
+import grapevine.base.Quoted;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package grapevine.pretrained.internal.hub;
 
-import grapevine.data.internal.io.Connections;
-import grapevine.data.internal.io.Download;
-import grapevine.data.internal.io.Remote;
+import grapevine.data.io.Connections;
+import grapevine.data.io.Download;
+import grapevine.data.io.Remote;
 import grapevine.pretrained.internal.files.Json;
 import grapevine.pretrained.internal.files.ModelFolder;
 import java.io.IOException;

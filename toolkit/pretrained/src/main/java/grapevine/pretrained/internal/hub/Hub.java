@@ -1,19 +1,19 @@
 package grapevine.pretrained.internal.hub;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.base.internal.UserNotes;
-import grapevine.base.internal.files.HeldFiles;
-import grapevine.core.Quoted;
-import grapevine.data.internal.io.Connections;
-import grapevine.data.internal.io.Download;
-import grapevine.data.internal.io.EnvironmentProxies;
-import grapevine.data.internal.io.FileLocks;
-import grapevine.data.internal.io.MissingDownload;
-import grapevine.data.internal.io.Reading;
-import grapevine.data.internal.io.Remote;
-import grapevine.data.internal.io.Retries;
-import grapevine.internal.code.Text;
+import grapevine.base.Quoted;
+import grapevine.base.UserNotes;
+import grapevine.base.files.HeldFiles;
+import grapevine.data.io.Connections;
+import grapevine.data.io.Download;
+import grapevine.data.io.EnvironmentProxies;
+import grapevine.data.io.FileLocks;
+import grapevine.data.io.MissingDownload;
+import grapevine.data.io.Reading;
+import grapevine.data.io.Remote;
+import grapevine.data.io.Retries;
+import grapevine.lab.code.Text;
 import grapevine.pretrained.internal.files.ModelFolder;
 import java.io.IOException;
 import java.io.InterruptedIOException;

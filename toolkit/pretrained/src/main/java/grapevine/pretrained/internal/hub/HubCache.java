@@ -1,6 +1,6 @@
 package grapevine.pretrained.internal.hub;
 
-import grapevine.base.internal.files.HeldFiles;
+import grapevine.base.files.HeldFiles;
 import grapevine.pretrained.internal.files.ModelFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,10 +1,10 @@
 package grapevine.pretrained.internal.hub;
 
-import grapevine.base.internal.files.CacheFolder;
-import grapevine.core.Quoted;
+import grapevine.base.Quoted;
+import grapevine.base.files.CacheFolder;
 import grapevine.data.DataFolder;
-import grapevine.data.internal.io.HubEndpoint;
-import grapevine.data.internal.io.Reading;
+import grapevine.data.io.HubEndpoint;
+import grapevine.data.io.Reading;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,7 @@ package grapevine.pretrained.internal.resnet;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.Shape;
-import grapevine.core.Records;
+import grapevine.base.Records;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
 import grapevine.machine.TorchScript;

@@ -1,6 +1,6 @@
 package grapevine.pretrained.internal.resnet;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDArrays;
@@ -22,9 +22,9 @@ import grapevine.pretrained.internal.files.ModelFiles;
 import grapevine.pretrained.internal.files.ResNetTensors;
 import grapevine.pretrained.internal.resnet.ResNetLayers.Convolution;
 import grapevine.pretrained.internal.resnet.ResNetLayers.Residual;
-import grapevine.tasks.internal.FeatureBlock;
-import grapevine.tasks.internal.OutputLayer;
-import grapevine.tasks.internal.ResizingBlock;
+import grapevine.tasks.models.FeatureBlock;
+import grapevine.tasks.models.OutputLayer;
+import grapevine.tasks.models.ResizingBlock;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -1,8 +1,8 @@
 package grapevine.pretrained.internal.resnet;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.core.Quoted;
+import grapevine.base.Quoted;
 import grapevine.pretrained.internal.files.ResNetTensors;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -12,7 +12,7 @@ import grapevine.algorithms.FedProx;
 import grapevine.algorithms.FedSpeed;
 import grapevine.algorithms.LocalOnly;
 import grapevine.algorithms.OuterSgd;
-import grapevine.base.internal.stored.Persistent;
+import grapevine.base.stored.Persistent;
 import grapevine.data.Cifar100;
 import grapevine.data.ClassesPerClient;
 import grapevine.data.Digits;

@@ -1,6 +1,6 @@
 package grapevine.studies.internal.claims;
 
-import grapevine.base.internal.stored.Persistent;
+import grapevine.base.stored.Persistent;
 import grapevine.data.Dataset;
 import grapevine.data.Derived;
 import grapevine.data.Samples;

@@ -12,7 +12,7 @@ import grapevine.data.Samples;
 import grapevine.data.Showers;
 import grapevine.data.Source;
 import grapevine.data.Spambase;
-import grapevine.data.internal.tables.Scaling;
+import grapevine.data.tables.Scaling;
 import grapevine.inference.TrainedModel;
 import grapevine.studies.DirectionalAttacks;
 import grapevine.studies.InputSearch;

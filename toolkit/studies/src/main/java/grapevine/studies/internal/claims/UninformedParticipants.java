@@ -1,6 +1,6 @@
 package grapevine.studies.internal.claims;
 
-import grapevine.base.internal.stored.Persistent;
+import grapevine.base.stored.Persistent;
 import grapevine.graph.GraphSchedule;
 import grapevine.graph.Participants;
 import grapevine.graph.Topology;

@@ -6,13 +6,13 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.index.NDIndex;
 import ai.djl.ndarray.types.Shape;
 import grapevine.algorithms.JustOneByte;
-import grapevine.base.internal.stored.Persistent;
+import grapevine.base.stored.Persistent;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.RandomStreams;
 import grapevine.core.Round;
-import grapevine.core.internal.NoAbsentLosses;
-import grapevine.core.internal.RowBuffers;
+import grapevine.core.arrays.RowBuffers;
+import grapevine.core.traits.NoAbsentLosses;
 
 /**
  * {@link JustOneByte} without its rounding: the same directions and slopes. Clients average their models, which on a

@@ -3,11 +3,11 @@ package grapevine.studies.internal.diffusion;
 import static grapevine.studies.internal.DoubleVectors.doubles;
 import static grapevine.studies.internal.DoubleVectors.softmax;
 
-import grapevine.inference.internal.StudyFile;
+import grapevine.inference.models.StudyFile;
 import grapevine.studies.internal.Progress;
 import grapevine.studies.internal.SmallNet;
 import grapevine.studies.internal.experts.Rows;
-import grapevine.tasks.internal.Routing;
+import grapevine.tasks.models.Routing;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -1,6 +1,6 @@
 package grapevine.studies.internal.diffusion;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 import static grapevine.studies.internal.DoubleVectors.plus;
 import static grapevine.studies.internal.DoubleVectors.softmax;
 

@@ -1,6 +1,6 @@
 package grapevine.studies.internal.diffusion;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 import static grapevine.studies.internal.DoubleVectors.floats;
 
 import ai.djl.ndarray.NDArray;
@@ -8,7 +8,7 @@ import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.Shape;
 import grapevine.core.Engines;
 import grapevine.data.Samples;
-import grapevine.inference.internal.StudyFile;
+import grapevine.inference.models.StudyFile;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.IntStream;

@@ -1,8 +1,8 @@
 package grapevine.studies.internal.diffusion;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.base.internal.stored.Persistent;
+import grapevine.base.stored.Persistent;
 import grapevine.data.Dataset;
 import grapevine.studies.internal.experts.Rows;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package grapevine.studies.internal.experts;
 
 import grapevine.studies.internal.DoubleVectors;
-import grapevine.tasks.internal.Routing;
+import grapevine.tasks.models.Routing;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.stream.DoubleStream;

@@ -1,6 +1,6 @@
 package grapevine.studies.internal.fewshot;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import grapevine.data.Samples;
 import grapevine.studies.internal.experts.Rows;

@@ -1,6 +1,6 @@
 package grapevine.studies.internal.gbrl;
 
-import grapevine.inference.internal.StudyFile;
+import grapevine.inference.models.StudyFile;
 import java.util.List;
 
 /** The function that PPO learns: maps an encoded state to one logit per action, followed by the state's value. */

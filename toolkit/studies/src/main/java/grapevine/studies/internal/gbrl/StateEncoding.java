@@ -1,6 +1,6 @@
 package grapevine.studies.internal.gbrl;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import grapevine.studies.Environment.Observation;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package grapevine.studies.internal.knexa;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.base.internal.Shares;
+import grapevine.base.Shares;
 import grapevine.data.ByClient;
 import grapevine.data.Dataset;
 import grapevine.data.Imbalance;

@@ -1,6 +1,6 @@
 package grapevine.studies.internal.knexa;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import ai.djl.nn.Block;
 import grapevine.core.Engines;
@@ -9,8 +9,8 @@ import grapevine.data.Dataset;
 import grapevine.data.Samples;
 import grapevine.data.Source;
 import grapevine.inference.TrainedModel;
-import grapevine.inference.internal.ModelDescription;
-import grapevine.inference.internal.Predictor;
+import grapevine.inference.models.ModelDescription;
+import grapevine.inference.models.Predictor;
 import grapevine.studies.KnexaFederation;
 import grapevine.studies.KnexaFederation.Exchange;
 import grapevine.studies.KnexaFederation.Model;

@@ -1,6 +1,6 @@
 package grapevine.studies.internal.metainf;
 
-import grapevine.core.Quoted;
+import grapevine.base.Quoted;
 import grapevine.studies.internal.Embeddings;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package grapevine.studies.internal.metainf;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.data.internal.tables.loading.NamedColumns;
+import grapevine.data.tables.loading.NamedColumns;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

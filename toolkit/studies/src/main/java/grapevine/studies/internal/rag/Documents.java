@@ -1,11 +1,11 @@
 package grapevine.studies.internal.rag;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
-import grapevine.base.internal.UserNotes;
-import grapevine.core.Quoted;
-import grapevine.data.internal.formats.FileTree;
-import grapevine.data.internal.io.Reading;
+import grapevine.base.Quoted;
+import grapevine.base.UserNotes;
+import grapevine.data.formats.FileTree;
+import grapevine.data.io.Reading;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package grapevine.studies.internal.rag;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import java.util.ArrayList;
 import java.util.List;

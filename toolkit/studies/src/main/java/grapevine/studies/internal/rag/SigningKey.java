@@ -1,11 +1,11 @@
 package grapevine.studies.internal.rag;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import grapevine.core.WholeFile;
-import grapevine.data.internal.io.FileLocks;
-import grapevine.data.internal.io.Reading;
+import grapevine.base.files.WholeFile;
+import grapevine.data.io.FileLocks;
+import grapevine.data.io.Reading;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

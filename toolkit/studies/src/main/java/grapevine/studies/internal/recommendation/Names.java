@@ -1,8 +1,8 @@
 package grapevine.studies.internal.recommendation;
 
-import static grapevine.internal.Arguments.required;
+import static grapevine.lab.setup.Arguments.required;
 
-import grapevine.core.Quoted;
+import grapevine.base.Quoted;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package grapevine.studies.internal.sapo;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
 import grapevine.core.NotFinite;
 import grapevine.studies.TextPolicy;

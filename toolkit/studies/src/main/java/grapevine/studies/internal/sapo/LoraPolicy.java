@@ -1,13 +1,13 @@
 package grapevine.studies.internal.sapo;
 
 import grapevine.inference.TrainedModel;
-import grapevine.inference.internal.InputEncoding;
-import grapevine.inference.internal.ModelDescription;
-import grapevine.inference.internal.OutputEncoding;
-import grapevine.inference.internal.Predictor;
+import grapevine.inference.models.InputEncoding;
+import grapevine.inference.models.ModelDescription;
+import grapevine.inference.models.OutputEncoding;
+import grapevine.inference.models.Predictor;
 import grapevine.pretrained.Lora;
-import grapevine.pretrained.internal.language.LoraBlock;
-import grapevine.pretrained.internal.language.NextToken;
+import grapevine.pretrained.language.LoraBlock;
+import grapevine.pretrained.language.NextToken;
 import grapevine.studies.internal.Adam;
 import java.util.ArrayList;
 import java.util.HashMap;

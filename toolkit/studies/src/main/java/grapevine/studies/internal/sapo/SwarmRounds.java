@@ -1,9 +1,9 @@
 package grapevine.studies.internal.sapo;
 
-import static grapevine.core.Records.require;
+import static grapevine.base.Records.require;
 
+import grapevine.base.Quoted;
 import grapevine.core.Measurement;
-import grapevine.core.Quoted;
 import grapevine.studies.SapoSwarm;
 import grapevine.studies.TextPolicy;
 import grapevine.studies.TextPolicy.Group;

@@ -1,11 +1,11 @@
 package grapevine.studies.internal.claims;
 
-import static grapevine.data.internal.io.MissingDownload.retryAfterDownload;
+import static grapevine.data.io.MissingDownload.retryAfterDownload;
 
 import grapevine.Claim;
 import grapevine.Judgement;
 import grapevine.Scale;
-import grapevine.core.UserCache;
+import grapevine.base.files.UserCache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

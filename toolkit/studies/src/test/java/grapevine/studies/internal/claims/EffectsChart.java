@@ -2,7 +2,7 @@ package grapevine.studies.internal.claims;
 
 import grapevine.ClaimEffect;
 import grapevine.Judgement;
-import grapevine.charts.internal.figure.Quantity;
+import grapevine.charts.figure.Quantity;
 import grapevine.core.ConfidenceInterval;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import grapevine.ClaimEffect;
 import grapevine.Judgement;
 import grapevine.Judgement.Role;
 import grapevine.core.ConfidenceInterval;
-import grapevine.core.internal.SeedCount;
+import grapevine.core.measures.SeedCount;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,0 +1,32 @@
+package grapevine.base.files;
+
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+
+/** Turns the name of a file, as a user typed it, into a path. */
+public final class FileNames {
+    private FileNames() {}
+
+    /**
+     * As {@link Path#of(String, String...)}, but an empty name does not stand for the current folder.
+     *
+     * @param call for the error, such as {@code save(file)}
+     * @throws IllegalArgumentException if no file can have the name
+     */
+    public static Path path(String call, String name, String... more) {
+        String needs = call + " needs the name of a file or folder, got ";
+        if (name == null) throw new IllegalArgumentException(needs + "null");
+        if (name.isBlank()) throw new IllegalArgumentException(needs + "an empty string");
+        try {
+            return Path.of(name, more);
+        } catch (InvalidPathException impossible) {
+            boolean escapes = name.chars().anyMatch(letter -> "\b\t\n\f\r".indexOf(letter) >= 0);
+            throw new IllegalArgumentException(
+                    needs + "one that this system refuses: " + impossible.getReason()
+                            + (escapes
+                                    ? "; in a string, \\t is a tab and \\n a line break, so write paths with /"
+                                    : ""),
+                    impossible);
+        }
+    }
+}

@@ -1,2 +1,0 @@
-/** Turns the files of tables into cells, for data sets, graphs, measured networks and results. Not part of the API. */
-package grapevine.base.internal.tables;

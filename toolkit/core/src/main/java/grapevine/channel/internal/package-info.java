@@ -1,2 +1,0 @@
-/** Reads measured networks, and looks up their values. Not public API. */
-package grapevine.channel.internal;

@@ -1,0 +1,45 @@
+package grapevine.charts.csv;
+
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.commons.csv.CSVFormat;
+import tech.tablesaw.api.Table;
+
+/**
+ * CSV in which no text is a formula: {@code =1+1} is written as {@code '=1+1}. A text that already looks like this gets
+ * another apostrophe, so that {@link #unescape} is exact. Numbers stay as they are, also in columns of text.
+ */
+public final class SpreadsheetCsv {
+    private static final Pattern FORMULA = Pattern.compile("['\\s\\h]*+[=+\\-@]");
+    private static final Pattern NUMBER = Pattern.compile("[+-](\\d++\\.?\\d*+|\\.\\d++)([eE][+-]?\\d++)?");
+
+    private SpreadsheetCsv() {}
+
+    /** The names of the columns, then a line per row. Missing values are empty. */
+    public static String format(Table table) {
+        StringBuilder csv = new StringBuilder(line(table.columnNames().stream()));
+        for (int i = 0; i < table.rowCount(); i++) {
+            int row = i;
+            csv.append(line(table.columns().stream().map(column -> column.isMissing(row) ? "" : column.get(row))));
+        }
+        return csv.toString();
+    }
+
+    /** The text that was written as this cell. */
+    public static String unescape(String cell) {
+        return cell.startsWith("'") && isFormula(cell.substring(1)) ? cell.substring(1) : cell;
+    }
+
+    private static String line(Stream<?> cells) {
+        return CSVFormat.DEFAULT.format(cells.map(SpreadsheetCsv::escape).toArray()) + "\n";
+    }
+
+    /** The cell for a value. */
+    public static Object escape(Object cell) {
+        return cell instanceof String text && isFormula(text) ? "'" + text : cell;
+    }
+
+    private static boolean isFormula(String text) {
+        return FORMULA.matcher(text).lookingAt() && !NUMBER.matcher(text).matches();
+    }
+}

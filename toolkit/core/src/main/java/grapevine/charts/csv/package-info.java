@@ -1,0 +1,2 @@
+/** Writes tables as CSV that spreadsheets can open safely. */
+package grapevine.charts.csv;

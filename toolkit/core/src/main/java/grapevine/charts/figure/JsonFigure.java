@@ -1,0 +1,14 @@
+package grapevine.charts.figure;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import tech.tablesaw.plotly.components.Figure;
+
+/** A figure that is strict JSON already, so that it can become a chart with parts that tablesaw cannot write. */
+public final class JsonFigure extends Figure {
+
+    final ObjectNode json;
+
+    public JsonFigure(ObjectNode json) {
+        this.json = json;
+    }
+}

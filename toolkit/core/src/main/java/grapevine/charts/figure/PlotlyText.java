@@ -1,0 +1,82 @@
+package grapevine.charts.figure;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import grapevine.charts.internal.text.Formula;
+import grapevine.charts.internal.text.Typesetter;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Escapes the texts of a figure, which are plain, for plotly, which reads HTML tags and TeX in them. */
+public final class PlotlyText {
+    private static final Set<String> MARKUP = Set.of("hovertemplate", "hoverformat", "tickformat");
+
+    private PlotlyText() {}
+
+    /** A copy of the figure that plotly shows as it was typed. */
+    public static ObjectNode escape(ObjectNode figure) {
+        ObjectNode copy = figure.deepCopy();
+        escapeInPlace(copy);
+        if (Typesetter.of(figure).math()) markFormulas(figure, copy);
+        for (JsonNode trace : copy.path("data"))
+            if (trace.path("name").asText().contains("&")) // plotly would shorten it in the middle of an entity
+            trace.withObject("/hoverlabel").put("namelength", -1);
+        return copy;
+    }
+
+    private static JsonNode escapeInPlace(JsonNode node) {
+        if (node instanceof ObjectNode object)
+            for (Map.Entry<String, JsonNode> field : object.properties())
+                if (!MARKUP.contains(field.getKey())) field.setValue(escapeInPlace(field.getValue()));
+        if (node instanceof ArrayNode array)
+            for (int i = 0; i < array.size(); i++) array.set(i, escapeInPlace(array.get(i)));
+        if (!node.isTextual()) return node;
+        return TextNode.valueOf(escape(node.asText()));
+    }
+
+    private static String escape(String text) {
+        return text.replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;")
+                .replace("$", "&#36;")
+                .replace("\n", "<br>");
+    }
+
+    /** Puts the TeX of each formula into a span with a number, under which {@code formulas.js} finds its outline. */
+    private static void markFormulas(ObjectNode figure, ObjectNode escaped) {
+        Typesetter type = Typesetter.of(figure);
+        List<String> formulas = new ArrayList<>();
+        Deque<String> marked = new ArrayDeque<>();
+        Words.change(figure.deepCopy(), text -> {
+            StringBuilder html = new StringBuilder();
+            for (String atom : type.atoms(text)) {
+                String content = type.content(atom);
+                if (type.isFormula(atom) && !formulas.contains(content)) formulas.add(content);
+                html.append(
+                        type.isFormula(atom)
+                                ? "<span style='--formula:" + formulas.indexOf(content) + "'>" + escape(content)
+                                        + "</span>"
+                                : escape(content));
+            }
+            marked.add(html.toString());
+            return text;
+        });
+        Words.change(escaped, text -> marked.remove());
+        for (String tex : formulas) {
+            Formula formula = Formula.of(tex);
+            escaped.withArray("/layout/meta/formulas")
+                    .addObject()
+                    .put("width", Math.round(1000 * formula.width()) / 1000.0)
+                    .put("path", formula.svg());
+        }
+        for (JsonNode trace : escaped.path("data"))
+            if (trace.path("name").asText().contains("<span"))
+                trace.withObject("/hoverlabel").put("namelength", -1);
+    }
+}

@@ -1,2 +1,0 @@
-/** Writes tables as CSV that spreadsheets can open safely. */
-package grapevine.charts.internal.csv;

@@ -1,2 +1,0 @@
-/** Builds figures as plotly's JSON: traces, colours, titles and layouts. */
-package grapevine.charts.internal.figure;

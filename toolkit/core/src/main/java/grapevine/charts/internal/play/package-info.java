@@ -1,2 +1,0 @@
-/** The picture and the controls of a playground: the network beside its curve, redrawn many times a second. */
-package grapevine.charts.internal.play;

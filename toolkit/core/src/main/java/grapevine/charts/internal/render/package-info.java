@@ -1,2 +1,0 @@
-/** Renders figures as PNG, PDF and SVG, alone or in grids. */
-package grapevine.charts.internal.render;

@@ -1,2 +1,0 @@
-/** The results of a sweep as columns, and which column plays which part in a plot. */
-package grapevine.charts.internal.tidy;

@@ -1,0 +1,54 @@
+package grapevine.charts.render;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.charts.figure.Panel;
+import java.awt.geom.Rectangle2D;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A corner of a plot in which the legend covers nothing.
+ *
+ * @param panel the index of the plot
+ */
+public record FreeCorner(int panel, boolean left, boolean top) {
+    private static final double EDGE = 0.02; // of the plot, between its edge and the legend
+    private static final double AIR = 3; // pixels between the legend and the data
+    private static final double HIGHEST = 0.9; // of the plot, which may have grown for a higher legend
+
+    /**
+     * The first such corner.
+     *
+     * @param still laid out with the legend in any corner
+     * @param candidates the indices of the panels that may hold it
+     */
+    public static Optional<FreeCorner> of(List<Panel> still, List<Integer> candidates) {
+        LegendBox legend = still.stream()
+                .filter(CommonLegend::is)
+                .map(panel -> CommonLegend.box(panel.figure()))
+                .findFirst()
+                .orElseGet(() -> PageLayout.of(still.get(0).figure()).legend());
+        for (int index : candidates) {
+            ObjectNode bare = still.get(index).figure().deepCopy();
+            if (!Still.knows(bare) || !bare.at("/layout/xaxis/visible").asBoolean(true)) continue;
+            bare.withObject("/layout").put("showlegend", false);
+            Occupied occupied = new Occupied(Labels.withRoomForNotes(bare));
+            Rectangle2D plot = occupied.page.plot();
+            double width = legend.width() + EDGE * plot.getWidth() + AIR,
+                    height = legend.height() + EDGE * plot.getHeight() + AIR;
+            for (int corner = 0; corner < 4 && legend.height() <= HIGHEST * plot.getHeight(); corner++) {
+                boolean left = corner % 2 == 1, top = corner < 2;
+                double x = left ? plot.getMinX() : plot.getMaxX() - width,
+                        y = top ? plot.getMinY() : plot.getMaxY() - height;
+                if (occupied.isFree(new Rectangle2D.Double(x, y, width, height), false))
+                    return Optional.of(new FreeCorner(index, left, top));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether a figure shows a legend. */
+    public static boolean hasLegend(ObjectNode figure) {
+        return LegendBox.Place.of(figure) != LegendBox.Place.NONE;
+    }
+}

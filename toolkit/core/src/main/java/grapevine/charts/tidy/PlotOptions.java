@@ -1,0 +1,59 @@
+package grapevine.charts.tidy;
+
+import grapevine.base.Records;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.DoubleUnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * What a plot has besides the roles of its columns.
+ *
+ * @param layers the numbers of tables and arrays; beside a sweep, those that were added
+ * @param kind that of a sweep's own numbers; empty if they decide
+ * @param bins about how many a histogram has; 0 if the numbers decide
+ */
+public record PlotOptions(List<Layer> layers, List<Reference> references, Optional<PlotKind> kind, int bins) {
+
+    public static final PlotOptions NONE = new PlotOptions(List.of(), List.of(), Optional.empty(), 0);
+
+    /**
+     * A line to compare with: a function of x, or else a constant along an axis.
+     *
+     * @param axis x or y; empty for the one along which the plot shows its values
+     */
+    public record Reference(String name, String axis, OptionalDouble at, DoubleUnaryOperator function) {
+        /** The line from which differences are read. */
+        public static final Reference ZERO = new Reference("", "", OptionalDouble.of(0), x -> 0);
+    }
+
+    public PlotOptions with(String component, Object value) {
+        return Records.with(this, component, value);
+    }
+
+    /** With another layer, which is drawn as the one before it unless it is a function. */
+    public PlotOptions and(Layer layer) {
+        Optional<PlotKind> before = layers.isEmpty() || layer.source() == Layer.Source.FUNCTION
+                ? Optional.empty()
+                : layers.get(layers.size() - 1).kind();
+        Layer added = before.isPresent() ? layer.drawn(before, false) : layer;
+        return with("layers", Stream.concat(layers.stream(), Stream.of(added)).toList());
+    }
+
+    public PlotOptions and(Reference line) {
+        return with(
+                "references",
+                Stream.concat(references.stream(), Stream.of(line)).toList());
+    }
+
+    /** Gives a kind to the layers that no call has given one; if there are none, to all. */
+    public PlotOptions drawn(PlotKind how) {
+        boolean all = layers.stream().allMatch(Layer::settled);
+        return with(
+                "layers",
+                layers.stream()
+                        .map(layer -> all || !layer.settled() ? layer.drawn(Optional.of(how), true) : layer)
+                        .toList());
+    }
+}

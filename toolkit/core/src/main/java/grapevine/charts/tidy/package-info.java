@@ -1,0 +1,2 @@
+/** The results of a sweep as columns, and which column plays which part in a plot. */
+package grapevine.charts.tidy;

@@ -1,2 +1,0 @@
-/** Migrates and compares experiments in their stored form, JSON. */
-package grapevine.checkpoint.internal;

@@ -1,0 +1,2 @@
+/** Moves the rows of arrays between an engine and Java, and works on them in parallel. */
+package grapevine.core.arrays;

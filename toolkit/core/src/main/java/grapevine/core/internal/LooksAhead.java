@@ -1,4 +1,0 @@
-package grapevine.core.internal;
-
-/** A shipped algorithm whose mini-batches beyond its last local step are those of the next round, as in all releases. */
-public interface LooksAhead {}

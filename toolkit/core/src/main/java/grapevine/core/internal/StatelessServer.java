@@ -1,8 +1,0 @@
-package grapevine.core.internal;
-
-/** An algorithm whose state has arrays of the server that another server could do without. */
-public interface StatelessServer {
-
-    /** Whether a server needs nothing of earlier rounds but the model. */
-    boolean serverIsStateless();
-}

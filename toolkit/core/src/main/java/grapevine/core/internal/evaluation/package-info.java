@@ -1,2 +1,0 @@
-/** Measurements on a sample of the test set. */
-package grapevine.core.internal.evaluation;

@@ -1,2 +1,0 @@
-/** Shortcuts that a task may offer to the simulation. */
-package grapevine.core.internal.gradients;

@@ -1,4 +1,0 @@
-package grapevine.core.internal.messages;
-
-/** An algorithm that never sends. Its rounds take one unit of time if only messages have durations. */
-public interface SendsNothing {}

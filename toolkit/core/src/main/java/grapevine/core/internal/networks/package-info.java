@@ -1,2 +1,0 @@
-/** What the simulation knows of neural networks and their parts. */
-package grapevine.core.internal.networks;

@@ -1,2 +1,0 @@
-/** Machinery that several packages share. */
-package grapevine.core.internal;

@@ -1,0 +1,2 @@
+/** What the simulation knows of neural networks and their parts. */
+package grapevine.core.networks;

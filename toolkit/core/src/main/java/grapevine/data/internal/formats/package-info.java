@@ -1,2 +1,0 @@
-/** Readers of NumPy, LEAF and LIBSVM files, image folders and lists of indices. Not part of the API. */
-package grapevine.data.internal.formats;

@@ -1,2 +1,0 @@
-/** Downloads, unpacks and reads the files of data sets. */
-package grapevine.data.internal.io;

@@ -1,2 +1,0 @@
-/** Assigns examples to clients, and to training and test sets. */
-package grapevine.data.internal.sampling;

@@ -1,2 +1,0 @@
-/** Reads the cells of a file as people save it: CSV, Excel, Parquet, JSON or ARFF. */
-package grapevine.data.internal.tables.formats;

@@ -1,2 +1,0 @@
-/** Holds the cells of tables, infers the types of their columns, and encodes their rows as features. */
-package grapevine.data.internal.tables;

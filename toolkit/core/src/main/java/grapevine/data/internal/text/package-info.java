@@ -1,2 +1,0 @@
-/** Reads plain texts, and turns texts into numbers. */
-package grapevine.data.internal.text;

@@ -1,0 +1,2 @@
+/** Assigns examples to clients, and to training and test sets. */
+package grapevine.data.sampling;

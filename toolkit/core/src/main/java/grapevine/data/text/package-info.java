@@ -1,0 +1,2 @@
+/** Reads plain texts, and turns texts into numbers. */
+package grapevine.data.text;

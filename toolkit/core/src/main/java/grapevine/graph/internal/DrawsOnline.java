@@ -1,7 +1,0 @@
-package grapevine.graph.internal;
-
-/**
- * A rule that draws a server's participants among the clients that are online. It learns of traces and crashes, but not of
- * churn, which strikes after the draw.
- */
-public interface DrawsOnline {}

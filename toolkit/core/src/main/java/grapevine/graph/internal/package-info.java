@@ -1,2 +1,0 @@
-/** Readers of graph files. Not part of the API. */
-package grapevine.graph.internal;

@@ -1,8 +1,0 @@
-package grapevine.internal;
-/** The version of the toolkit. */
-public final class Version {
-    /** As in pom.xml. */
-    public static final String CURRENT = "0.8.0";
-
-    private Version() {}
-}

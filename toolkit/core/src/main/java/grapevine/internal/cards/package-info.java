@@ -1,2 +1,0 @@
-/** The cards of an experiment, of a sweep and of a client's round. */
-package grapevine.internal.cards;

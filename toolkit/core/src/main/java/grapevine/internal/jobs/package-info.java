@@ -1,2 +1,0 @@
-/** Job files for schedulers: what one already holds, and the commands that do its jobs. */
-package grapevine.internal.jobs;

@@ -1,2 +1,0 @@
-/** The keys under which sweeps, claims and job files store their runs, and the values that a key is made of. */
-package grapevine.internal.keys;

@@ -1,2 +1,0 @@
-/** Gives the messages of a run to the attacks that measure what they reveal. */
-package grapevine.internal.leakage;

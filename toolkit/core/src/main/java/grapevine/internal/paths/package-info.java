@@ -1,2 +1,0 @@
-/** The clients' paths over the contours of a loss with two parameters. */
-package grapevine.internal.paths;

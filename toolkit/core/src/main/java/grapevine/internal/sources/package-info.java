@@ -1,2 +1,0 @@
-/** Changes sources wherever they stand within others. */
-package grapevine.internal.sources;

@@ -1,2 +1,0 @@
-/** The factors of a sweep, the tuning of its cells, and the tables and charts of their runs. */
-package grapevine.internal.sweeps;

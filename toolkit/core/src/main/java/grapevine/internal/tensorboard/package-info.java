@@ -1,2 +1,0 @@
-/** Writes the measurements and factors of runs as TensorBoard's event files. */
-package grapevine.internal.tensorboard;

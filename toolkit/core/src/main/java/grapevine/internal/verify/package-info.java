@@ -1,2 +1,0 @@
-/** Recomputes a sample of saved results within a time limit, for the command {@code verify}. */
-package grapevine.internal.verify;

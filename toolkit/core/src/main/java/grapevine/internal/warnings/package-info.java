@@ -1,2 +1,0 @@
-/** Finds the settings that will not do what their user expects. */
-package grapevine.internal.warnings;

@@ -1,0 +1,418 @@
+package grapevine.lab.running;
+
+import static grapevine.base.Records.require;
+
+import ai.djl.engine.Engine;
+import com.google.gson.JsonObject;
+import grapevine.base.Records;
+import grapevine.base.UserNotes;
+import grapevine.core.History;
+import grapevine.core.Metric;
+import grapevine.core.Schedule;
+import grapevine.core.Snapshot;
+import grapevine.core.gradients.PassTask;
+import grapevine.core.measures.TargetCost;
+import grapevine.core.traits.ReceivedMessage;
+import grapevine.data.Dataset;
+import grapevine.inference.TrainedModel;
+import grapevine.inference.models.ModelDescription;
+import grapevine.inference.models.Predictor;
+import grapevine.inference.models.SpentPrivacy;
+import grapevine.lab.code.CodeHash;
+import grapevine.lab.code.Text;
+import grapevine.lab.formats.Corrections;
+import grapevine.lab.report.FailedTraining;
+import grapevine.lab.report.FinalNumbers;
+import grapevine.lab.setup.ClientSample;
+import grapevine.lab.setup.ForkRules;
+import grapevine.lab.setup.FromData;
+import grapevine.lab.setup.Lineage;
+import grapevine.lab.setup.Saving;
+import grapevine.lab.setup.Setup;
+import grapevine.lab.store.Checkpointer;
+import grapevine.lab.store.OwnCode;
+import grapevine.lab.store.RunInputs;
+import grapevine.lab.store.RunNoise;
+import grapevine.lab.warnings.ObservedRun;
+import grapevine.lab.warnings.OptionWarnings;
+import grapevine.lab.warnings.WarningLog;
+import grapevine.machine.Windows;
+import grapevine.machine.gpu.Devices;
+import grapevine.metrics.OwnTestScores;
+import grapevine.metrics.PersonalAccuracy;
+import grapevine.simulation.Simulation;
+import grapevine.simulation.clients.ClientRun;
+import grapevine.simulation.clients.ClientRun.TestedNetwork;
+import grapevine.simulation.local.PrivacyLedger;
+import grapevine.simulation.state.AlgorithmUsage;
+import grapevine.tasks.models.ModelTask;
+import grapevine.tasks.models.WholeModel;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The state behind a {@code Run}: its simulation, and what goes on with it through rounds and forks. Its run locks it. */
+public final class Runner implements AutoCloseable {
+    private static final int MANY = 10_000; // clients that take more than a second to prepare
+
+    public final Setup setup;
+    public final Lineage lineage;
+    public final Simulation<?> loop;
+    public final String data; // their checksum
+    public final String device;
+    public final Stopping stopping;
+    public final TargetSearch targets;
+    public boolean findsTargets; // whether it is repeated for the exact round of a target
+    public final Checkpointer checkpointer;
+    public JsonObject marks = new JsonObject(); // what its file says for opening it again
+    public int revision = Corrections.REVISION; // the earliest that has computed some of its rounds
+    private final List<Supplier<ModelDescription>> describe; // the models that clients have in turn; none for a task
+    public final Optional<Dataset> dataset; // as it was when the run began
+    public final RunInputs inputs;
+    private final FailedTraining failedTraining;
+    private boolean warned; // of the failed training that still lasts
+    private WarningLog optionWarnings; // null: nobody is told
+    private final Set<AlgorithmUsage> examined = new HashSet<>(); // for those
+    private Map<String, String> code;
+    private Simulation<?> repeated; // a copy that has logged the last round; null: none
+
+    /**
+     * Prepares the clients.
+     *
+     * @param initialModel null: the task's own start, which also serves a run that is about to be restored
+     * @param rounds whether it is about to do rounds, for which it then needs the memory
+     */
+    public Runner(Setup chosen, Lineage earlier, float[] initialModel, boolean rounds) {
+        setup = earlier.prepared(chosen);
+        int clients = setup.topology().clients();
+        if (clients > MANY) System.out.printf(Locale.ROOT, "Preparing %,d clients%n", clients);
+        data = setup.learning().checksum();
+        failedTraining = setup.failedTraining(setup.seed());
+        lineage = RunNoise.named(setup, earlier);
+        loop = lineage.start(setup, initialModel, rounds);
+        targets = new TargetSearch(setup, null);
+        findsTargets = TargetSearch.mayMeasure(setup);
+        stopping = new Stopping(setup, lineage, loop, targets);
+        code = OwnCode.hashes(setup);
+        device = Devices.name(Devices.of(Engine.getEngine(setup.runsOn())));
+        describe = setup.learning() instanceof FromData from
+                ? IntStream.range(0, from.architectures())
+                        .mapToObj(i -> from.ofClient(i).description(setup.seed()))
+                        .toList()
+                : List.of();
+        dataset = setup.learning() instanceof FromData from
+                ? Optional.of(from.source().forSeed(setup.seed()).load())
+                : Optional.empty();
+        inputs = new RunInputs(setup, dataset);
+        checkpointer = new Checkpointer(setup, loop, data, this::copy);
+        if (setup.checkpointEvery() == null) return;
+        try {
+            loop.requireSavable(Saving.CALL);
+        } catch (IllegalArgumentException refused) {
+            loop.close();
+            throw refused;
+        }
+    }
+
+    private Simulation<?> copy() {
+        Simulation<?> copy = lineage.start(setup, null, true);
+        try {
+            copy.continueFrom(loop);
+            return copy;
+        } catch (RuntimeException | Error refused) {
+            copy.close();
+            throw refused;
+        }
+    }
+
+    /** A run that is repeated up to its last fork. */
+    public static Runner atLastFork(Setup setup, Lineage lineage) {
+        try (Simulation<?> past = Replay.upTo("before the last fork", setup, lineage, lineage.lastRound())) {
+            return continuing(past, setup, lineage, false, UserNotes::print);
+        }
+    }
+
+    /** A copy at the best measurement. */
+    public Runner best() {
+        Runner best = continuing(stopping.best(), setup.unsaved(), lineage, false, UserNotes::print);
+        best.revision = revision;
+        return best;
+    }
+
+    /**
+     * A run that goes on under other settings.
+     *
+     * @param recorded gives the entry in its lineage, if they differ
+     */
+    public Runner fork(
+            Setup chosen, Function<Setup, Lineage.Fork> recorded, Consumer<String> notes, Consumer<String> warnings) {
+        Setup next = chosen.preparedLike(setup);
+        ForkRules.check(setup, next);
+
+        Setup before = setup.unsaved(), after = next.unsaved();
+        boolean changed = !before.equals(after);
+        Runner fork = continuing(loop, next, changed ? lineage.then(recorded.apply(after)) : lineage, changed, notes);
+        fork.marks = marks;
+        fork.revision = revision;
+        WarningLog log = new WarningLog(warnings, notes).after(optionWarnings());
+        if (optionWarnings == null) log.skip(OptionWarnings.of(before, new ObservedRun(() -> loop, loop.usage())));
+        fork.warnTo(log);
+        if (changed) log.print(OptionWarnings.ofFork(before, loop, after));
+        Schedule schedule = after.training().schedule();
+        if (!schedule.equals(before.training().schedule()) && schedule.factor(loop.round()) == 0)
+            warnings.accept(Text.of(schedule) + " gives the learning rate 0 in round " + loop.round()
+                    + ", since it counts from the start of the first run.");
+        return fork;
+    }
+
+    /** A new run that goes on from a simulation, and says what it cannot carry over. */
+    private static Runner continuing(
+            Simulation<?> from, Setup next, Lineage lineage, boolean changed, Consumer<String> notes) {
+        Runner run = new Runner(next, lineage, null, false);
+        try {
+            List<String> lost = run.loop.continueFrom(from);
+            if (changed) run.loop.markFork(from);
+            if (run.loop.forkHistory().lacksReferences && !run.replay().restoreReferences(run.loop))
+                notes.accept("The first updates are measured from the current models instead of the last messages,"
+                        + " since the run gave other models when it was repeated for these.");
+            run.checkpointer.branch();
+            lost.forEach(notes);
+            return run;
+        } catch (RuntimeException | Error refused) {
+            run.close();
+            throw refused;
+        }
+    }
+
+    /** Call it before further rounds. */
+    public void goingOn() {
+        dropRepeated();
+        if (!code.isEmpty()) code = OwnCode.hashes(setup);
+    }
+
+    /** The hashes of own records, as they were in the last rounds. */
+    public Map<String, String> code() {
+        return code;
+    }
+
+    /** Prints the warnings about the options that are known now, and from now on those that rounds bring to light. */
+    public void warnTo(WarningLog log) {
+        optionWarnings = log;
+        warnOfOptions(false);
+    }
+
+    /** The log of its warnings; an empty one if it has printed none. */
+    public WarningLog optionWarnings() {
+        return optionWarnings == null ? new WarningLog() : optionWarnings;
+    }
+
+    /**
+     * Prints what the last rounds have shown of the options.
+     *
+     * @param ended whether a call has ended, so that what the algorithm has not done counts too
+     */
+    public void warnOfOptions(boolean ended) {
+        if (optionWarnings == null || Thread.currentThread().isInterrupted()) return;
+        AlgorithmUsage usage = ended ? loop.usage() : loop.usage().soFar();
+        if (examined.add(usage)) optionWarnings.print(OptionWarnings.find(setup, new ObservedRun(() -> loop, usage)));
+        loop.privacy().flatMap(PrivacyLedger::why).ifPresent(why -> optionWarnings.print(List.of(why)));
+        if (ended) loop.turnoutNote(true).ifPresent(optionWarnings::note);
+    }
+
+    /** Says once if clients that do not take part have taken most of the time so far. */
+    public void noteAbsentTime() {
+        if (optionWarnings != null) loop.absentTimeNote().ifPresent(optionWarnings::note);
+    }
+
+    /** A sentence if the loss has exploded or the models are at chance level; only once while that lasts. */
+    public Optional<String> warning() {
+        if (Thread.currentThread().isInterrupted() || hasOwnObjective()) return Optional.empty();
+        Optional<String> warning = failedTraining.warning(newest(), warned ? Map::of : this::personalScores);
+        boolean known = warned;
+        warned = warning.isPresent();
+        return known ? Optional.empty() : warning;
+    }
+
+    /** Whether a user's algorithm has minimised something else than the task's loss, so that its scores give no verdict. */
+    public boolean hasOwnObjective() {
+        return loop.task() instanceof PassTask task
+                && task.hasReplacedLoss()
+                && !CodeHash.isToolkit(setup.algorithm().getClass());
+    }
+
+    /** The clients' scores on examples like their own; none if they have one model, or the task has no such examples. */
+    private Map<String, double[]> personalScores() {
+        return loop.measure(now -> Windows.equalRows(now.personal())
+                ? Map.of()
+                : Stream.of(new OwnTestScores(), new PersonalAccuracy())
+                        .filter(metric -> fits(metric, now))
+                        .findFirst()
+                        .map(metric -> metric.measure(now))
+                        .orElse(Map.of()));
+    }
+
+    private static boolean fits(Metric metric, Snapshot now) {
+        try {
+            metric.check(now);
+            return true;
+        } catch (IllegalArgumentException unfit) {
+            return false;
+        }
+    }
+
+    /** All measurements and a current one, unless the thread is interrupted or a metric fails. */
+    public History newest() {
+        if (Thread.currentThread().isInterrupted() || loop.recorded().rows().isEmpty()) return loop.recorded();
+        try {
+            return loop.history();
+        } catch (RuntimeException | Error failing) { // history() throws it again
+            if (failing instanceof CancellationException) Thread.currentThread().interrupt();
+            return loop.recorded();
+        }
+    }
+
+    /** The history with derived metrics, such as {@code accuracy_min}. For the cost of a target, the run may be repeated. */
+    public History historyWith(String... metrics) {
+        History history = loop.history();
+        if (findsTargets) for (String metric : metrics) targets.repeat(history, metric, lineage);
+        return targets.with(history, metrics);
+    }
+
+    /** What limits the precision of a metric, apart from a sample of the test set. */
+    public Stream<String> limits(String metric) {
+        History history = loop.history();
+        return Stream.of(
+                        TargetCost.coarseness(targets.interval(history, metric)),
+                        ClientSample.words(setup, history.last(), metric))
+                .filter(words -> !words.isEmpty());
+    }
+
+    /** The final mean of each metric; null if the last round could not be measured. */
+    public Map<String, Double> finalNumbers() {
+        History history = newest();
+        boolean measured = !history.rows().isEmpty() && history.last().round() == loop.round();
+        return measured ? FinalNumbers.of(history.last()) : null;
+    }
+
+    public Replay replay() {
+        return new Replay(setup, lineage, loop, data);
+    }
+
+    /** A client's messages of the last round. They are logged only once asked for, so the first come from a replay. */
+    public List<ReceivedMessage> received(String call, int client) {
+        requireClient(call, client);
+        return logged(call).flatMap(copy -> copy.received(client)).orElse(List.of());
+    }
+
+    /** The run's simulation or a copy of it, which has logged the last round; empty before the first round. */
+    public Optional<Simulation<?>> logged(String call) {
+        loop.logMessages();
+        if (loop.round() == 0) return Optional.empty();
+        if (loop.received(0).isPresent()) return Optional.of(loop);
+        if (repeated == null)
+            repeated = replay().withLastMessages(
+                            call, "the run keeps its messages from now on, so call run(1) and ask again");
+        return Optional.of(repeated);
+    }
+
+    private void dropRepeated() {
+        if (repeated != null) repeated.close();
+        repeated = null;
+    }
+
+    /** The mean model, or the one network with which the algorithm's {@code predict} tests all clients. */
+    public TrainedModel model() {
+        FromData from = fromData("model()");
+        requireSharedLayers("model()");
+        if (!ClientRun.hasOwnPrediction(setup.algorithm())) return trained(from, loop.meanModel(), OptionalInt.empty());
+        int[] clients = loop.read(RunViews::testedClients);
+        TestedNetwork first = tested("model()", clients[0]);
+        boolean ownStatistics = !first.atServer() && loop.task().statistics().local();
+        if (IntStream.of(clients)
+                .skip(1)
+                .anyMatch(i -> ownStatistics || !tested("model()", i).equals(first)))
+            throw noCommonModel("model()", "clients that predict differently");
+        return model(clients[0]);
+    }
+
+    /** The model with which a client is tested. */
+    public TrainedModel model(int client) {
+        FromData from = fromData("model(client)");
+        requireClient("model(client)", client);
+        TestedNetwork tested = tested("model(client)", client);
+        return trained(
+                from, tested.weights().array(), tested.atServer() ? OptionalInt.empty() : OptionalInt.of(client));
+    }
+
+    public TrainedModel personalModel(int client) {
+        FromData from = fromData("personalModel(client)");
+        requireClient("personalModel(client)", client);
+        return trained(from, loop.model(client), OptionalInt.of(client));
+    }
+
+    private FromData fromData(String call) {
+        if (setup.learning() instanceof FromData from) return from;
+        throw new IllegalArgumentException(call + " needs a run on data, got one on a task; models() has its numbers");
+    }
+
+    private TestedNetwork tested(String call, int client) {
+        return loop.testedNetwork(client)
+                .orElseThrow(() -> new IllegalArgumentException(call
+                        + " needs predictions that are the outputs of one copy of the experiment's model, got others from"
+                        + " the algorithm's predict; scores(client) follows these, and personalModel(client) is the"
+                        + " client's model() alone"));
+    }
+
+    private TrainedModel trained(FromData from, float[] row, OptionalInt client) {
+        ModelDescription description =
+                Records.with(describe.get(client.orElse(0) % describe.size()).get(), "privacy", spent(from));
+        WholeModel model = ((ModelTask) loop.task()).whole(row, client);
+        Predictor predictor =
+                Predictor.of(description, from.ofClient(client.orElse(0)).blocks(description), model, setup.runsOn());
+        return new TrainedModel(from.shift() == null ? predictor.showing(dataset.orElseThrow()) : predictor);
+    }
+
+    /** Null unless the run is private and its noise is secret, which it is for a user's data. */
+    private SpentPrivacy spent(FromData from) {
+        return loop.privacy()
+                .filter(any -> from.isProtected())
+                .map(ledger -> new SpentPrivacy(
+                        Double.toString(ledger.worst()),
+                        ledger.delta(),
+                        ledger.why().stream().toList(),
+                        true))
+                .orElse(null);
+    }
+
+    void requireSharedLayers(String call) {
+        if (setup.training().keepsLayersLocal() && !setup.centralized())
+            throw noCommonModel(call, "clients with local layers");
+    }
+
+    static IllegalArgumentException noCommonModel(String call, String got) {
+        return new IllegalArgumentException(
+                call + " needs one model for all clients, got " + got + "; call " + call.replace("()", "(client)"));
+    }
+
+    public void requireClient(String call, int client) {
+        int n = setup.graph().clients();
+        require(client >= 0 && client < n, call + " needs a client in 0 .. " + (n - 1) + ", got " + client);
+    }
+
+    @Override
+    public void close() {
+        stopping.close();
+        dropRepeated();
+        loop.close();
+    }
+}

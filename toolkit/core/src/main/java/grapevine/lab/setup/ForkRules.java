@@ -1,0 +1,102 @@
+package grapevine.lab.setup;
+
+import grapevine.base.Records;
+import grapevine.channel.files.ClientOrder;
+import grapevine.core.GradientPrivacy;
+import grapevine.graph.SamplingProtocol;
+import grapevine.privacy.accounting.NoisyAggregation;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+
+/** What a fork cannot change, because the models or the rounds so far would lose their meaning. */
+public final class ForkRules {
+    private static final String NEEDS = "fork(change) needs ", ANEW = "; to change that, start a new run";
+
+    private static final Map<String, String> LEARNING = Map.of(
+            "data", "the same data",
+            "partition", "the same split of the data",
+            "imbalance", "the same sizes of the clients",
+            "corruption", "the same corruption of the data",
+            "model", "the same model",
+            "startFrom", "the same initial weights",
+            "pyTorchInitialisation", "the same initial weights",
+            "localStatistics", "the same statistics of batch normalisation",
+            "validation", "the same validation examples",
+            "publicExamples", "the same public examples");
+
+    private ForkRules() {}
+
+    /** Rejects a change that a run cannot go on with. */
+    public static void check(Setup before, Setup after) {
+        int clients = before.topology().clients(), now = after.topology().clients();
+        Records.require(clients == now, NEEDS + "the same " + clients + " clients, got " + now + ANEW);
+        checkLearning(before.learning(), after.learning());
+        List<String> names = new ClientNames(before).names(), others = new ClientNames(after).names();
+        Records.require(
+                names.isEmpty() || others.isEmpty() || names.equals(others),
+                NEEDS + "the same clients, " + ClientOrder.listed(names) + ", got " + ClientOrder.listed(others)
+                        + ANEW);
+        Pair both = new Pair(before, after);
+        both.same(Setup::seed, "the same seed, which has drawn the clients' data and first models");
+        both.same(Setup::runsOn, "the same engine");
+        both.same(
+                setup -> setup.observation().evaluateOn(),
+                "the same evaluateOn(examples), since a curve has one test sample");
+        both.same(Setup::centralized, "training that stays centralized or decentralized");
+        both.same(setup -> setup.training().differentStarts(), "the same initial models");
+        both.same(setup -> setup.timing().clocks() == null, "rounds that stay synchronous or asynchronous");
+        both.same(
+                ForkRules::privacy, "differential privacy of the same kind, or none, since epsilon covers all rounds");
+        if (before.graphs() instanceof SamplingProtocol || after.graphs() instanceof SamplingProtocol)
+            both.same(
+                    ForkRules::ofProtocol,
+                    "the same graphs, channel, availability, timing and local steps if a protocol replaces the server,"
+                            + " since its state follows from them");
+        Saving own = before.checkpointEvery(), other = after.checkpointEvery();
+        if (own != null && other != null && own.file().equals(other.file()))
+            throw new IllegalArgumentException(NEEDS + "a file of its own for checkpointEvery(rounds, path), got "
+                    + other.path() + ", to which the first run saves");
+    }
+
+    private record Pair(Setup before, Setup after) {
+        void same(Function<Setup, Object> part, String needed) {
+            if (!Objects.equals(part.apply(before), part.apply(after))) refuse(needed);
+        }
+    }
+
+    private static void refuse(String needed) {
+        throw new IllegalArgumentException(NEEDS + needed + ", got a change of that" + ANEW);
+    }
+
+    private static void checkLearning(Learning before, Learning after) {
+        if (before.equals(after)) return;
+        if (before instanceof FromData old && after instanceof FromData now) {
+            if (old.withPrivacy(null).equals(now.withPrivacy(null))) return;
+            Map<String, Object> parts = Records.components(now);
+            Records.components(old).forEach((name, value) -> {
+                if (!Objects.equals(value, parts.get(name))) refuse(LEARNING.getOrDefault(name, "the same " + name));
+            });
+        }
+        refuse("the same task");
+    }
+
+    /** Whether examples are protected, and whether clients are. */
+    static List<Boolean> privacy(Setup setup) {
+        return List.of(
+                setup.training().trainWith().stream().anyMatch(GradientPrivacy.class::isInstance),
+                setup.algorithm() instanceof NoisyAggregation);
+    }
+
+    private static List<Object> ofProtocol(Setup setup) {
+        return List.of(
+                setup.topology(),
+                String.valueOf(setup.graphs()),
+                setup.channel(),
+                setup.availability(),
+                setup.timing(),
+                setup.training().localSteps(),
+                setup.training().trainWith());
+    }
+}

@@ -1,0 +1,2 @@
+/** Changes sources wherever they stand within others. */
+package grapevine.lab.sources;

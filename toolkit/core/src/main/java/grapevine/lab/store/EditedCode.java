@@ -1,0 +1,81 @@
+package grapevine.lab.store;
+
+import com.google.gson.JsonObject;
+import grapevine.checkpoint.Checkpoint;
+import grapevine.core.Measurement;
+import grapevine.lab.formats.Corrections;
+import grapevine.lab.migration.Migrations;
+import grapevine.lab.migration.OldKeys;
+import grapevine.lab.setup.Lineage;
+import grapevine.lab.setup.Setup;
+import grapevine.lab.setup.TaskStarts;
+import grapevine.simulation.Simulation;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Notices that a run is resumed with other code of its user's, such as another lambda as its model, metric or loss. The
+ * hash of a lambda also changes with the rest of its statement, and code outside a notebook has none. So unless the hashes
+ * are equal, the code is judged by its numbers: those of the run's first rounds, and those of the saved models.
+ */
+public final class EditedCode {
+    private static final String HASH = "codeWhenSaved", NUMBERS = "numbersWhenSaved";
+
+    private final Setup setup;
+    private final Checkpoint saved;
+    private final JsonObject json;
+    private final boolean inDoubt;
+
+    /** Prepares the check of a saved run that goes on with these settings. */
+    public EditedCode(Setup setup, Checkpoint saved) {
+        this.setup = setup;
+        this.saved = saved;
+        json = saved.experiment().getAsJsonObject();
+        String hash = RunIdentity.text(json, json.has(HASH) ? HASH : RunIdentity.CODE);
+        String data = RunIdentity.text(json, RunInputs.CHECKSUM);
+        inDoubt = RunIdentity.hasOwnCode(setup)
+                && !hash.equals(RunIdentity.code(setup).hash())
+                && !OldKeys.compiledHash(RunIdentity.userCode(setup)).equals(Optional.of(hash))
+                && OwnCode.edited(json.get("chosen"), setup).isEmpty() // these two have warnings of their own
+                && data.equals(setup.learning().checksum())
+                && !Migrations.measuredOtherwise(json, setup);
+    }
+
+    /** Adds what the check needs to a run that is being saved; {@code last} is its newest measurement. */
+    public static void describe(JsonObject json, Setup setup, Supplier<Optional<Measurement>> last) {
+        if (!RunIdentity.hasOwnCode(setup)) return;
+        Optional.ofNullable(RunIdentity.code(setup).hash()).ifPresent(hash -> json.addProperty(HASH, hash));
+        last.get().ifPresent(row -> json.add(NUMBERS, SavedRuns.GSON.toJsonTree(FirstRounds.of(row, setup))));
+    }
+
+    /** How the first rounds now differ, in words. After a correction, which may change them too, only the start is compared. */
+    public Optional<String> inFirstRounds(Lineage lineage) {
+        if (!inDoubt || lineage.readable().count() < lineage.forks().size()) return Optional.empty();
+        Setup first = lineage.readable().findFirst().orElse(setup);
+        int end = lineage.isEmpty() ? saved.round() : lineage.forks().get(0).round() - 1;
+        boolean corrected = RunIdentity.revision(json) < Corrections.REVISION;
+        return Stream.concat(
+                        CheckpointProbes.in(json).stream(),
+                        saved.history().stream().map(FirstRounds::ofEarlier))
+                .filter(then -> corrected
+                        ? then.round() == 0
+                        : then.round() > 0 && then.round() <= Math.min(end, FirstRounds.LATEST))
+                .findFirst()
+                .flatMap(then -> then.differenceFromStart(first, then.round(), Long.MAX_VALUE));
+    }
+
+    /** How the measurement of the restored run differs from the saved one, in words. */
+    public Optional<String> inSavedRound(Simulation<?> restored) {
+        if (!inDoubt) return Optional.empty();
+        Stream<FirstRounds> stored = Stream.ofNullable(SavedRuns.GSON.fromJson(json.get(NUMBERS), FirstRounds.class));
+        Stream<FirstRounds> measured = saved.history().stream()
+                .filter(row -> row.round() == saved.round() && !restored.outdated(row))
+                .map(FirstRounds::ofEarlier);
+        return Stream.concat(stored, json.has(RunIdentity.FORKS) ? Stream.empty() : measured)
+                .filter(then -> then.round() == saved.round())
+                .findFirst()
+                .flatMap(then ->
+                        then.difference(FirstRounds.of(restored.latest(), setup), TaskStarts.tolerance(setup, 1)));
+    }
+}

@@ -1,0 +1,256 @@
+package grapevine.lab.sweeps;
+
+import static grapevine.base.Records.require;
+
+import grapevine.base.Quoted;
+import grapevine.base.Records;
+import grapevine.charts.tidy.Factor;
+import grapevine.charts.tidy.Level;
+import grapevine.charts.tidy.PlotData;
+import grapevine.core.evaluation.DerivedMetrics;
+import grapevine.lab.code.Text;
+import grapevine.lab.setup.Setup;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** What the factors of a sweep need, checked where they are typed. */
+public final class FactorRules {
+    private static final List<String> RESERVED = Stream.concat(
+                    Stream.of(PlotData.SEED, PlotData.METRIC), DerivedMetrics.AXES.stream())
+            .toList();
+
+    private FactorRules() {}
+
+    /** The design with these values of a factor, each of which is tried at once. No factor of {@code other} has its name. */
+    public static <E, T> Design<E> plus(
+            String method,
+            Design<E> design,
+            Design<E> other,
+            E base,
+            String name,
+            BiFunction<E, T, E> change,
+            List<T> values,
+            Function<E, Setup> setup) {
+        String call = method + "(name, change, values)";
+        requireText(call, name);
+        boolean taken = Stream.of(
+                        RESERVED.stream(),
+                        other.factors().stream().map(Factor::name),
+                        design.factors().stream()
+                                .filter(factor -> !factor.key().equals(name))
+                                .map(Factor::name),
+                        Stream.of(Factor.SETTING, Factor.ALGORITHM).filter(key -> method.equals("tune")))
+                .flatMap(names -> names)
+                .anyMatch(name::equalsIgnoreCase);
+        require(
+                !taken,
+                call + " needs a name that no other column of the results has, got " + Quoted.of(name)
+                        + (name.equals(PlotData.SEED) ? "; seeds(0, 1, 2) chooses the seeds" : ""));
+        require(!values.isEmpty(), call + " needs at least one value, got none");
+        E subject = design.before(base, name);
+        Set<T> seen = new HashSet<>();
+        for (T value : values) {
+            if (!seen.add(value))
+                throw new IllegalArgumentException(
+                        call + " needs different values, got " + Quoted.of(Text.of(value)) + " twice");
+            require(
+                    value == null || change.apply(subject, value) != null,
+                    call + " needs a change that gives an experiment, got null");
+        }
+        List<Level> levels = new ArrayList<>(ValueLabels.of(name, values));
+        Setup before = setup.apply(subject);
+        if (seen.remove(null)
+                && seen.stream()
+                        .anyMatch(value -> replacesChoice(
+                                Setup.on(before.topology()), before, setup.apply(change.apply(subject, value)))))
+            levels.set(values.indexOf(null), new Level(name + " as given", "as given", null));
+        Design<E> more = design.plus(
+                name,
+                levels,
+                values.stream()
+                        .<UnaryOperator<E>>map(value -> e -> value == null ? e : change.apply(e, value))
+                        .toList());
+        requireLabels(
+                call,
+                more.factor(name).orElseThrow().levels().stream()
+                        .map(Level::label)
+                        .toList());
+        return more;
+    }
+
+    /** Whether a change replaces something that was chosen before, which is then more than "none". */
+    private static boolean replacesChoice(Object usual, Object before, Object after) {
+        if (Objects.equals(before, after) || Objects.equals(before, usual)) return false;
+        if (before instanceof List<?> old && after instanceof List<?> now) return !now.containsAll(old);
+        if (!(before instanceof Record chosen
+                && chosen.getClass().isInstance(usual)
+                && chosen.getClass().isInstance(after))) return true;
+        return Records.components(chosen).entrySet().stream()
+                .anyMatch(part -> replacesChoice(
+                        Records.components((Record) usual).get(part.getKey()),
+                        part.getValue(),
+                        Records.components((Record) after).get(part.getKey())));
+    }
+
+    /** The design with other labels for the values of a factor. */
+    public static <E> Design<E> relabelled(Design<E> design, String key, String... labels) {
+        String call = "labels(labels)";
+        Factor factor = design.factor(key)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        call + " needs a factor, got none; call vary(name, change, values) first"));
+        require(
+                labels.length == factor.levels().size(),
+                call + " needs one for each of " + Quoted.of(String.join("; ", factor.names())) + ", got "
+                        + labels.length);
+        requireLabels(call, Arrays.asList(labels));
+        return design.with(new Factor(
+                key,
+                factor.name(),
+                IntStream.range(0, labels.length)
+                        .mapToObj(k -> Level.category(labels[k]))
+                        .toList()));
+    }
+
+    private static void requireLabels(String call, List<String> labels) {
+        Set<String> seen = new HashSet<>();
+        for (String label : labels) {
+            requireText(call, label);
+            require(seen.add(label), call + " needs different labels, got " + Quoted.of(label) + " twice");
+        }
+    }
+
+    private static void requireText(String call, String text) {
+        require(
+                text != null && !text.isEmpty() && text.trim().equals(text),
+                call + " needs a text that does not begin or end with a space, got "
+                        + (text == null ? null : '"' + Quoted.of(text) + '"'));
+    }
+
+    /** The algorithm with another value of a hyperparameter; as it is, if it has no number of that name. */
+    public static Record withHyperparameter(Record algorithm, String name, double value) {
+        Object now = Records.components(algorithm).get(name);
+        if (now instanceof Double) return Records.with(algorithm, name, value);
+        if (!(now instanceof Integer)) return algorithm;
+        require(
+                value == (int) value,
+                Text.name(algorithm.getClass()) + " needs a whole number as its " + name + ", got " + value);
+        return Records.with(algorithm, name, (int) value);
+    }
+
+    /**
+     * Rejects a factor that has no effect or that tuning undoes, and warns of other values that are replaced.
+     *
+     * @param settings those of any experiment
+     * @param setup those with which each cell and variant runs
+     */
+    public static <E> void checkEffects(
+            Design<E> design,
+            Design<E> tuned,
+            E base,
+            Function<E, Setup> settings,
+            BiFunction<Integer, Integer, Setup> setup) {
+        requireEffect(design, tuned, setup);
+        int variants = (int) tuned.size();
+        ReplacedSettings replaced = new ReplacedSettings(
+                design,
+                tuned,
+                base,
+                settings,
+                IntStream.range(0, (int) (design.size() * variants))
+                        .mapToObj(k -> setup.apply(k / variants, k % variants))
+                        .toList());
+        Stream.concat(design.factors().stream(), tuned.factors().stream())
+                .filter(factor -> !factor.isSettingOrAlgorithm())
+                .forEach(factor -> requireNotTuned(factor, replaced.of(factor), tuned));
+        Set<String> untrue = new LinkedHashSet<>();
+        for (int cell = 0; cell < design.size(); cell++)
+            for (int variant = 0; variant < tuned.size(); variant++)
+                for (Level level : design.levels(cell).values())
+                    if (ValueLabels.contradicts(
+                            level, (Record) setup.apply(cell, variant).algorithm())) untrue.add(level.label());
+        if (!untrue.isEmpty())
+            System.err.println("warning: a later factor or the tuning replaces a value in " + String.join("; ", untrue)
+                    + "; labels(labels) gives them names that stay true.");
+        for (Factor factor : design.factors())
+            design.replaced(factor, base, cell -> setup.apply(cell, 0))
+                    .ifPresentOrElse(
+                            cells -> System.err.println("warning: "
+                                    + cells.stream()
+                                            .map(cell -> '"'
+                                                    + SeedRuns.name(
+                                                            design.levels(cell).values())
+                                                    + '"')
+                                            .collect(Collectors.joining(" and "))
+                                    + " are the same runs, since a later factor or the tuning replaces what "
+                                    + Quoted.of(factor.name()) + " has set."),
+                            () -> warnOfParts(factor, replaced.of(factor)));
+    }
+
+    /** A table would name a value that no run has had. */
+    private static void requireNotTuned(Factor factor, List<ReplacedSettings.Found> replaced, Design<?> tuned) {
+        for (ReplacedSettings.Found found : replaced)
+            require(
+                    found.by().filter(tuned.factors()::contains).isEmpty(),
+                    "run(rounds) needs tuned factors that leave the others as they are, but " + words(factor, found)
+                            + "; set it in only one of them");
+    }
+
+    /** An algorithm is meant to overrule its setting, and to get other hyperparameters; so is a lone one of either. */
+    private static void warnOfParts(Factor factor, List<ReplacedSettings.Found> replaced) {
+        replaced.stream()
+                .filter(found -> !factor.isSettingOrAlgorithm()
+                        || (factor.levels().size() > 1
+                                && !found.path().get(0).equals("algorithm")
+                                && found.by()
+                                        .filter(Factor::isSettingOrAlgorithm)
+                                        .isEmpty()))
+                .findFirst()
+                .ifPresent(found -> System.err.println("warning: " + words(factor, found) + "."));
+    }
+
+    private static String words(Factor factor, ReplacedSettings.Found found) {
+        return found.by().map(by -> '"' + Quoted.of(by.name()) + '"').orElse("the sweep's rate or seed")
+                + " replaces the " + found.path().get(found.path().size() - 1) + " that \"" + Quoted.of(factor.name())
+                + "\" has set";
+    }
+
+    private static void requireEffect(Design<?> design, Design<?> tuned, BiFunction<Integer, Integer, Setup> setup) {
+        Stream.concat(
+                        design
+                                .withoutEffect(cell -> IntStream.range(0, (int) tuned.size())
+                                        .mapToObj(variant -> setup.apply(cell, variant))
+                                        .toList())
+                                .stream(),
+                        tuned
+                                .withoutEffect(variant -> IntStream.range(0, (int) design.size())
+                                        .mapToObj(cell -> setup.apply(cell, variant))
+                                        .toList())
+                                .stream())
+                .findFirst()
+                .ifPresent(factor -> {
+                    Set<String> known = new TreeSet<>();
+                    for (int cell = 0; cell < design.size(); cell++)
+                        known.addAll(
+                                Records.components((Record) setup.apply(cell, 0).algorithm())
+                                        .keySet());
+                    throw new IllegalArgumentException(
+                            "run(rounds) needs factors that change the experiment, got the same runs for all values of "
+                                    + Quoted.of(factor.name())
+                                    + "; a later factor, rates(grid) or the seeds may replace them. The algorithms' hyperparameters are "
+                                    + String.join(", ", known)
+                                    + ". Any other setting needs its call, as in vary(\"alpha\", Experiment::dirichlet, 0.1, 1)");
+                });
+    }
+}

@@ -1,0 +1,2 @@
+/** Writes the measurements and factors of runs as TensorBoard's event files. */
+package grapevine.lab.tensorboard;

@@ -1,2 +1,0 @@
-/** Chooses the device, and finds the driver and the build of PyTorch that a GPU needs. */
-package grapevine.machine.internal.gpu;

@@ -1,2 +1,0 @@
-/** Copies and sums of the rows of arrays, in the memory of an engine. */
-package grapevine.machine.internal.rows;

@@ -1,6 +1,0 @@
-/**
- * Arithmetic on floats in native memory, without an engine's operators: matrix products ({@link
- * grapevine.machine.internal.vector.Products}) and element-wise loops ({@link
- * grapevine.machine.internal.vector.Loop}). All of it runs on the calling thread.
- */
-package grapevine.machine.internal.vector;

@@ -1,0 +1,63 @@
+package grapevine.machine.rows;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.types.Shape;
+import grapevine.machine.Workers;
+import grapevine.machine.vector.Loop;
+import grapevine.machine.vector.LoopBody.Value;
+import grapevine.machine.vector.Matrix;
+import grapevine.machine.vector.Scalar;
+
+/** Sums over g groups of r {@link FloatRows}, shape (g, r, p), that read each number once and store none of their terms. */
+public final class GroupSums {
+
+    private static final int LANES = 512; // partial sums of a row
+    private static final int STRIP = 4096; // columns
+
+    private static final Loop ADD_SQUARE = Loop.of(body -> {
+        Value apart = body.load(0).sub(body.load(1));
+        body.load(2).add(apart.mul(apart)).store(2);
+    });
+    private static final Loop ADD_MULTIPLE =
+            Loop.of(body -> body.load(1).add(Scalar.argument(0), body.load(0)).store(1));
+
+    private GroupSums() {}
+
+    /** ||a_j - z||^2 for the centre z of each group, shape (g, 1, p); the result has the shape (g, r, 1). */
+    public static NDArray squaredDistances(NDArray groups, NDArray centres) {
+        Matrix[] rows = FloatRows.of(groups), z = FloatRows.of(centres);
+        float[] sums = new float[rows.length];
+        int r = rows.length / z.length;
+        FloatRows.each(
+                rows.length,
+                (arena, j) -> sums[j] = squaredDistance(
+                        rows[j], z[j / r], arena.matrix(1, LANES).clear()));
+        return groups.getManager().create(sums, new Shape(z.length, r, 1));
+    }
+
+    private static float squaredDistance(Matrix a, Matrix z, Matrix sums) {
+        int lines = a.columns() / LANES, rest = a.columns() % LANES;
+        ADD_SQUARE.run(a.view(0, lines, LANES), z.view(0, lines, LANES), sums);
+        if (rest > 0)
+            ADD_SQUARE.run(
+                    a.columnRange(lines * LANES, rest), z.columnRange(lines * LANES, rest), sums.columnRange(0, rest));
+        double total = 0;
+        for (float sum : sums.toArray()) total += sum;
+        return (float) total;
+    }
+
+    /** sum_j w_j a_j over the chosen rows of each group, shape (g, p); NaN if any of its weights is. */
+    public static NDArray weighted(NDArray groups, boolean[] chosen, float[] w) {
+        int g = (int) groups.size(0), r = (int) groups.size(1), p = (int) groups.size(2), strips = (p - 1) / STRIP + 1;
+        NDArray sums = groups.getManager().create(new Shape(g, p));
+        Matrix[] rows = FloatRows.of(groups), to = FloatRows.of(sums);
+        float[][] weights = {w};
+        Workers.eachShort(g * strips, job -> {
+            int group = job / strips, at = job % strips * STRIP, count = Math.min(STRIP, p - at);
+            Matrix sum = to[group].columnRange(at, count).clear();
+            for (int j = group * r; j < (group + 1) * r; j++)
+                if (chosen[j] || Float.isNaN(w[j])) ADD_MULTIPLE.run(weights, j, rows[j].columnRange(at, count), sum);
+        });
+        return sums;
+    }
+}

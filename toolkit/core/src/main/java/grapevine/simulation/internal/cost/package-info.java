@@ -1,2 +1,0 @@
-/** Counts the messages and bytes that were sent, and the virtual time that they and the gradients took. */
-package grapevine.simulation.internal.cost;

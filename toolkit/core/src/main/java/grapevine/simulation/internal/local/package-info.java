@@ -1,2 +1,0 @@
-/** What clients compute alone: mini-batches, gradients, training options and privacy. */
-package grapevine.simulation.internal.local;

@@ -1,6 +1,0 @@
-package grapevine.simulation.internal.plan;
-
-import grapevine.channel.Channel;
-
-/** The links of a round and what happens to messages on them, which a fork may have changed since. */
-public record RoundNetwork(MixingSchedule mixing, Channel channel) {}

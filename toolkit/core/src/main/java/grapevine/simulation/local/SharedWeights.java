@@ -1,0 +1,40 @@
+package grapevine.simulation.local;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.types.Shape;
+import grapevine.core.networks.ModelPart;
+import grapevine.machine.fusion.SparseRows;
+import grapevine.simulation.plan.LocalColumns;
+import grapevine.simulation.state.Rows;
+import java.util.stream.IntStream;
+
+/**
+ * The weights that a server gives to all clients when a round ends.
+ *
+ * @param model the server's, shape (1, d)
+ */
+public record SharedWeights(ModelPart part, NDArray model) {
+
+    /** One model for so many clients, in the memory of one. */
+    public static NDArray forAll(NDArray model, long clients) {
+        return SparseRows.possible(model) && model.size() >= Rows.WIDE
+                ? SparseRows.repeating(model, clients)
+                : model.duplicate().broadcast(new Shape(clients, model.size()));
+    }
+
+    /** The models of all clients with these weights. It may change the given ones. */
+    public NDArray in(NDArray X) {
+        if (part.isWhole()) return forAll(model, X.size(0));
+        if (SparseRows.of(X).isPresent()) {
+            ((SparseRows) X)
+                    .shareColumns(
+                            model,
+                            part.ranges().stream()
+                                    .flatMapToInt(range -> IntStream.of(range.from(), range.to()))
+                                    .toArray());
+            return X;
+        }
+        LocalColumns own = LocalColumns.outside(part.ranges(), part.whole().size());
+        return own.joined(own.shared(model).repeat(0, X.size(0)), own.local(X));
+    }
+}

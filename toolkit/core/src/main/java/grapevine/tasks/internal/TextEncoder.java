@@ -1,4 +1,0 @@
-package grapevine.tasks.internal;
-
-/** A language model's encoding of texts. Clients may have different such models if these encode the data alike. */
-public interface TextEncoder extends SourceEncoder {}

@@ -1,2 +1,0 @@
-/** The blocks and losses of which the shipped models are made. */
-package grapevine.tasks.internal.blocks;

@@ -1,2 +1,0 @@
-/** What tasks offer to runs, trained models and the module of pretrained models. */
-package grapevine.tasks.internal;

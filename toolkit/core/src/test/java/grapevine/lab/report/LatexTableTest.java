@@ -1,0 +1,123 @@
+package grapevine.lab.report;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import grapevine.Experiment;
+import grapevine.Results;
+import grapevine.Sweep;
+import grapevine.core.Metric;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+
+/** Tables for papers. */
+class LatexTableTest {
+
+    private static UnaryOperator<Experiment> scoring(String metric, double score) {
+        return e -> e.metric(Metric.of(metric, snapshot -> score));
+    }
+
+    private static Sweep sweep(String metric, double first, double second, double third) {
+        return Sweep.of(Experiment.ring(3).consensusOnly())
+                .algorithm("a", scoring(metric, first))
+                .algorithm("b", scoring(metric, second))
+                .algorithm("c", scoring(metric, third));
+    }
+
+    /** The cells of the only row. */
+    private static String row(Results results, String metric) {
+        return results.latex(metric).lines().toList().get(8);
+    }
+
+    @Test
+    void theBestOfASettingIsBoldWithAllThatLookEqual() {
+        Results results = sweep("accuracy", 0.81234, 0.812, 0.5)
+                .setting("50 %", e -> e)
+                .seeds(0, 1)
+                .run(1);
+        assertEquals(
+                """
+                % needs \\usepackage{booktabs,graphicx}
+                \\begin{table}
+                \\centering
+                \\caption{Mean accuracy after 1 round $\\pm$ standard deviation over 2 seeds; the highest of each row in bold.}\\smallskip
+                \\resizebox{\\ifdim\\width>\\linewidth\\linewidth\\else\\width\\fi}{!}{\\begin{tabular}{lrrr}
+                \\toprule
+                 & a & b & c \\\\
+                \\midrule
+                50 \\% & $\\mathbf{0.812 \\pm 0.000}$ & $\\mathbf{0.812 \\pm 0.000}$ & $0.500 \\pm 0.000$ \\\\
+                \\bottomrule
+                \\end{tabular}}
+                \\end{table}""",
+                results.latex());
+    }
+
+    @Test
+    void aFormatWritesEachNumberAndDecidesWhichLookEqual() {
+        Results results = sweep("accuracy", 0.814, 0.809, -0.5).seeds(0, 1).run(1);
+        String table = results.latex("accuracy", "", x -> Math.round(100 * x) + "%");
+        assertEquals(
+                "\\textbf{81\\% $\\pm$ 0\\%} & \\textbf{81\\% $\\pm$ 0\\%} & $-$50\\% $\\pm$ 0\\% \\\\",
+                table.lines().toList().get(8));
+    }
+
+    @Test
+    void aWideTableSpansBothColumnsAndANarrowOneNeedsNoShrinking() {
+        Sweep narrow = sweep("accuracy", 1, 2, 3).seeds(0);
+        assertFalse(narrow.run(0).latex().contains("resizebox"));
+        String wide = narrow.algorithm("a long name of an algorithm, with its settings", scoring("accuracy", 4))
+                .run(0)
+                .latex();
+        assertTrue(wide.contains("\\begin{table*}") && wide.endsWith("\\end{tabular}}\n\\end{table*}"), wide);
+    }
+
+    @Test
+    void aTableTakesALabelAndItsCaptionNamesTheMetricInWords() {
+        Results results = sweep("fun", 1, 2, 3).seeds(0).run(0);
+        String table = results.latex("consensusDistance", "tab:ring-8");
+        assertTrue(table.contains("{Mean consensus distance after") && table.contains(".}\\label{tab:ring-8}"), table);
+        assertEquals(
+                "latex(metric, label) needs a label of letters, digits and : . _ -, got 5%; latex(metric, \"tab:results\")",
+                assertThrows(IllegalArgumentException.class, () -> results.latex("fun", "5%"))
+                        .getMessage());
+    }
+
+    @Test
+    void theLowestLossIsTheBest() {
+        Results results = sweep("pointLoss", 2e-8, 3, -1).seeds(0).run(0);
+        assertEquals("$(2.000) \\cdot 10^{-8}$ & $3.000$ & $\\mathbf{-1.000}$ \\\\", row(results, "pointLoss"));
+        assertTrue(results.latex("pointLoss").contains("Mean point loss after 0 rounds, one seed; the lowest of"));
+    }
+
+    @Test
+    void whatIsBestOfAMetricOfYourOwnIsAskedOfTheSweep() {
+        Sweep sweep = sweep("fun", 1, 2, Double.NaN).seeds(0);
+        assertEquals("$1.000$ & $2.000$ & NaN \\\\", row(sweep.run(0), "fun"));
+        assertEquals(
+                "$1.000$ & $\\mathbf{2.000}$ & NaN \\\\",
+                row(sweep.highest("fun").run(0), "fun"));
+        assertEquals(
+                "$\\mathbf{1.000}$ & $2.000$ & NaN \\\\",
+                row(sweep.lowest("fun").run(0), "fun"));
+        assertFalse(sweep.run(0).latex("fun").contains("bold"));
+    }
+
+    @Test
+    void aMetricThatWasNotMeasuredIsRefused() {
+        Results results = sweep("fun", 1, 2, 3).seeds(0).run(0);
+        String message = assertThrows(IllegalArgumentException.class, () -> results.latex("joy"))
+                .getMessage();
+        assertTrue(message.startsWith("a metric needs to be one of ") && message.endsWith(", got joy"), message);
+    }
+
+    @Test
+    void namesArePrintedAsTheyAre() {
+        assertEquals(
+                "a\\_b \\% \\& \\$ \\# \\{\\} \\textbackslash{}alpha \\textasciitilde{}\\textasciicircum{}",
+                LatexText.escape("a_b % & $ # {} \\alpha ~^"));
+        assertEquals("$\\alpha$ $\\le$ $\\lambda$ é ± $o$", LatexText.escape("α ≤\nλ é ± ο"));
+        assertEquals("{[}0, 1] {*}", LatexText.escape("[0, 1] *"));
+    }
+}

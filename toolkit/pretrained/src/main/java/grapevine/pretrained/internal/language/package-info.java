@@ -1,2 +1,0 @@
-/** Language models of the Llama family, their low-rank adapters, and texts as tokens. */
-package grapevine.pretrained.internal.language;

@@ -1,0 +1,2 @@
+/** Language models of the Llama family, their low-rank adapters, and texts as tokens. */
+package grapevine.pretrained.language;
