@@ -217,10 +217,15 @@ class FilesForOthersTest {
     @ValueSource(strings = {"rows private", "clients private"})
     void aPrivateModelHoldsTheLayoutButNoValueOfASingleRow(String kind) throws IOException {
         Csv withBob = new Csv(inputs.resolve("table.csv"), "qzxIll").clients("qzxSite");
+        Csv corrected = withBob.replace("qzxTown", "qzxBob", "north")
+                .missingIn("qzxPay", "987654")
+                .fillMissing(true);
 
-        experiment(kind).data(withBob).run(2).model().save(out.resolve("model.safetensors"));
-
-        assertEquals(List.of("qzxPay in model.safetensors"), found(List.of("qzxPay", "qzxBob", "987654", "9.8765")));
+        for (Csv table : List.of(withBob, corrected)) {
+            experiment(kind).data(table).run(2).model().save(out.resolve("model.safetensors"));
+            assertEquals(
+                    List.of("qzxPay in model.safetensors"), found(List.of("qzxPay", "qzxBob", "987654", "9.8765")));
+        }
     }
 
     @Test

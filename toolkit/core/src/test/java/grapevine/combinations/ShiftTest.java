@@ -12,6 +12,8 @@ import grapevine.channel.Clocks;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
 import grapevine.data.Shift;
+import grapevine.data.Source;
+import grapevine.data.privacy.PublicData;
 import grapevine.metrics.ClassificationScores;
 import grapevine.metrics.PersonalAccuracy;
 import grapevine.privacy.DpSgd;
@@ -52,11 +54,16 @@ class ShiftTest {
         return new Samples(inputs, labels);
     }
 
+    /** Public, so that private runs on both versions have the same shares and the same noise. */
+    private record Tiny(boolean mirrored) implements Source, PublicData {
+        @Override
+        public Dataset load() {
+            return new Dataset("tiny", List.of(1, 2, 2), List.of("a", "b"), samples(1, mirrored), samples(2, mirrored));
+        }
+    }
+
     private static Experiment on(Experiment graph, boolean mirrored) {
-        return graph.data(new Dataset(
-                        "tiny", List.of(1, 2, 2), List.of("a", "b"), samples(1, mirrored), samples(2, mirrored)))
-                .model("mlp(4)")
-                .batch(4);
+        return graph.data(new Tiny(mirrored)).model("mlp(4)").batch(4);
     }
 
     private static double[] scores(Run run, String name) {

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Experiment;
 import grapevine.Run;
-import grapevine.fixtures.StandardError;
 import grapevine.inference.TrainedModel;
 import grapevine.privacy.DpSgd;
 import java.io.IOException;
@@ -193,9 +192,8 @@ class SelectAndScaleTest {
         assertTrue(assertThrows(IllegalArgumentException.class, () -> pooled.run(0))
                 .getMessage()
                 .endsWith("call scaleBySite(true) on the table"));
-        assertTrue(StandardError.linesOf(
-                        () -> pair.trainWith(new DpSgd(1, 1)).batch(1).run(1).close())
-                .toString()
-                .contains("the table's means, deviations and categories"));
+        try (Run noisy = pair.trainWith(new DpSgd(1, 1)).batch(1).run(1)) {
+            assertTrue(Double.isFinite(noisy.value("epsilon")));
+        }
     }
 }

@@ -10,6 +10,7 @@ import grapevine.Experiment;
 import grapevine.Run;
 import grapevine.core.Algorithm;
 import grapevine.core.Round;
+import grapevine.data.BySubject;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
 import grapevine.graph.Topology;
@@ -57,17 +58,18 @@ class ClippedGradientsTest {
         return numbers;
     }
 
-    private static Experiment clients() {
+    private static Dataset waves() {
         float[] pixels = wave(EXAMPLES * 28 * 28);
         for (int k = 0; k < pixels.length; k++) pixels[k] = Math.abs(pixels[k]);
         Samples all = new Samples(
                 pixels, IntStream.range(0, EXAMPLES).map(k -> k % CLASSES).toArray());
         List<String> classes =
                 IntStream.range(0, CLASSES).mapToObj(String::valueOf).toList();
-        return Experiment.ring(4)
-                .data(new Dataset("waves", SHAPE, classes, all, all))
-                .batch(EXAMPLES / 4)
-                .algorithm(new GradientsAtWave());
+        return new Dataset("waves", SHAPE, classes, all, all);
+    }
+
+    private static Experiment clients() {
+        return Experiment.ring(4).data(waves()).batch(EXAMPLES / 4).algorithm(new GradientsAtWave());
     }
 
     private static double[][] gradients(Experiment experiment) {
@@ -114,7 +116,12 @@ class ClippedGradientsTest {
     @CsvSource({"convNet", "patchResNet", "vae"})
     @Tag("slow")
     void oneExampleGivesAGradientOfExactlyTheClippingNorm(String model) {
-        Experiment each = clients().topology(Topology.ring(EXAMPLES)).model(model);
+        Dataset all = waves();
+        Experiment each = clients()
+                .topology(Topology.ring(EXAMPLES))
+                .data(all.with(all.train().of(IntStream.range(0, EXAMPLES).toArray()), all.test()))
+                .partition(new BySubject())
+                .model(model);
         for (double[] row : gradients(each.trainWith(new DpSgd(0.01, 0))))
             assertEquals(0.01, Math.sqrt(Arrays.stream(row).map(x -> x * x).sum()), 1e-7);
     }

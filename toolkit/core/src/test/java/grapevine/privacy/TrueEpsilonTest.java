@@ -161,6 +161,56 @@ class TrueEpsilonTest {
     }
 
     @Test
+    void manyRareCategoriesAreLearnedAndPredictedWithoutTheirNames() throws IOException {
+        StringBuilder rows = new StringBuilder("state,noise,label\n");
+        for (int k = 0; k < 2000; k++)
+            rows.append("S" + k % 100 + "x," + k * 37 % 101 + (k % 100 < 50 ? ",a\n" : ",b\n"));
+        Path file = Files.writeString(folder.resolve("states.csv"), rows);
+
+        try (Run run = Experiment.complete(2)
+                .data(new Csv(file, "label").holdOutRandom(true))
+                .model("softmax")
+                .batch(128)
+                .gossipSgd(4)
+                .trainWith(new DpSgd(1, 2))
+                .run(150)) {
+            assertTrue(run.accuracy() > 0.8, "" + run.accuracy());
+            List<String> predicted = run.model().predict(file).labels();
+            assertTrue(IntStream.range(0, 100)
+                            .filter(k -> predicted.get(k).equals(k < 50 ? "a" : "b"))
+                            .count()
+                    > 80);
+        }
+    }
+
+    @Test
+    void aCorrectionOfManyCellsStaysInThePrivateModel() throws IOException {
+        StringBuilder rows = new StringBuilder("sex,noise,label\n");
+        for (int k = 0; k < 900; k++)
+            rows.append(List.of("male,", "female,", "2,").get(k % 3) + k * 37 % 101 + (k % 3 == 0 ? ",a\n" : ",b\n"));
+        Csv table =
+                new Csv(Files.writeString(folder.resolve("coded.csv"), rows), "label").replace("sex", "2", "female");
+
+        try (Run run =
+                Experiment.complete(2).data(table).trainWith(new DpSgd(1, 1)).run(2)) {
+            float[][] outputs = run.model()
+                    .predict(Files.writeString(folder.resolve("new.csv"), "sex,noise\n2,5\nfemale,5\n"))
+                    .outputs();
+            assertArrayEquals(outputs[1], outputs[0]);
+        }
+    }
+
+    @Test
+    void aForkKeepsItsDelta() {
+        try (Run run = Experiment.complete(2)
+                .model("softmax")
+                .trainWith(new DpSgd(1, 1))
+                .run(1)) {
+            assertThrows(IllegalArgumentException.class, () -> run.fork(e -> e.trainWith(new DpSgd(1, 1).delta(0.01))));
+        }
+    }
+
+    @Test
     void aClassOfOneRowIsRefusedUnlessItIsDeclared() throws IOException {
         Csv rare = salaries("s0,31000,baker,unheard");
         String refusal = assertThrows(IllegalArgumentException.class, () -> on(rare).run(0))

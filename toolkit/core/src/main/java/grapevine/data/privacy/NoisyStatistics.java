@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
-import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.apache.commons.codec.digest.DigestUtils;
 import org.apache.commons.math3.special.Erf;
@@ -32,23 +31,12 @@ import org.apache.commons.math3.special.Erf;
  * Sparse Histogram Mechanism</a>, 2022. If whole clients are protected, the rows of each count as one together.
  */
 public final class NoisyStatistics {
-    private static final int LEAST = -40, MOST = 63, BITS = 10; // the exponents and the precision of candidates
+    private static final int LEAST = -40, MOST = 63; // the exponents of candidates
     private static final int MOST_CATEGORIES = 1000;
     private static final double SHARE_OF_DELTA = 0.01, SURE = 1e6, NEGLIGIBLE = -60;
 
-    /** The candidates in (1), ascending. Round numbers are likelier, so that a value that many rows share is hit exactly. */
-    private static final double[]
-            CENTRES =
-                    IntStream.rangeClosed(LEAST, MOST)
-                            .boxed()
-                            .flatMapToDouble(exponent -> IntStream.range(1 << BITS, 2 << BITS)
-                                    .mapToDouble(k -> Math.scalb((double) k, exponent - BITS)))
-                            .flatMap(centre -> centre == Math.scalb(1.0, LEAST)
-                                    ? DoubleStream.of(0)
-                                    : DoubleStream.of(-centre, centre))
-                            .sorted()
-                            .toArray(),
-            LOG_PRIOR = Arrays.stream(CENTRES).map(NoisyStatistics::logPrior).toArray();
+    /** The logarithm by which each further bit makes a centre less likely, and the share of a range that its middle has. */
+    private static final double PER_BIT = -0.9, OF_MIDDLE = 1 - 2 * Math.exp(PER_BIT);
 
     private final Protection protection;
     private final double[] weights;
@@ -87,12 +75,6 @@ public final class NoisyStatistics {
         return before.estimated(noise / Math.max(before.changed(), protection.clients() > 0 ? 2 : 1), failure);
     }
 
-    private static double logPrior(double centre) {
-        if (centre == 0) return 1;
-        int bits = 52 - Math.min(52, Long.numberOfTrailingZeros(Double.doubleToLongBits(centre)));
-        return -0.9 * bits - 2 * Math.log1p(Math.abs(Math.getExponent(centre) - 2));
-    }
-
     /** The scale of a column, in which NaN is a gap. The spread is a power of 2, and the centre a multiple of its half. */
     public Scale scale(double[] values) {
         RandomGenerator random = random(values);
@@ -100,19 +82,81 @@ public final class NoisyStatistics {
                 .filter(row -> !Double.isNaN(values[row]))
                 .toArray();
         IntArrays.unstableSort(order, (a, b) -> Double.compare(values[a], values[b]));
-        double centre = centre(values, order, random), spread = spread(values, order, centre, random);
+        double centre = new Median(values, order, random).draw(), spread = spread(values, order, centre, random);
         return new Scale(Math.rint(2 * centre / spread) * spread / 2 + 0.0, spread);
     }
 
-    private double centre(double[] values, int[] order, RandomGenerator random) {
-        double[] before = new double[order.length + 1], logs = new double[CENTRES.length];
-        for (int k = 0; k < order.length; k++) before[k + 1] = before[k] + weights[order[k]];
-        for (int c = 0, below = 0, upTo = 0; c < logs.length; c++) {
-            while (below < order.length && values[order[below]] < CENTRES[c]) below++;
-            while (upTo < order.length && values[order[upTo]] <= CENTRES[c]) upTo++;
-            logs[c] = LOG_PRIOR[c] - sharpness * Math.max(before[below], before[order.length] - before[upTo]); // (1)
+    /** The choice (1) among all numbers. Round ones are likelier, so that a value that many rows share is hit exactly. */
+    private final class Median {
+        private final double[] sorted, before; // the values, and the weight of those before each
+        private final RandomGenerator random;
+        private double chosen, highest = Double.NEGATIVE_INFINITY;
+
+        Median(double[] values, int[] order, RandomGenerator random) {
+            this.random = random;
+            sorted = IntStream.of(order).mapToDouble(row -> values[row] + 0.0).toArray();
+            before = new double[order.length + 1];
+            for (int k = 0; k < order.length; k++) before[k + 1] = before[k] + weights[order[k]];
         }
-        return CENTRES[choose(logs, random)];
+
+        double draw() {
+            offer(0, 1);
+            for (int exponent = LEAST; exponent <= MOST; exponent++) {
+                double low = Math.scalb(1.0, exponent), prior = -2 * Math.log1p(Math.abs(exponent - 2));
+                offer(low, prior);
+                offer(-low, prior);
+                offerBetween(low, 2 * low, prior + PER_BIT);
+                offerBetween(-2 * low, -low, prior + PER_BIT);
+            }
+            return chosen;
+        }
+
+        /** @param prior that of the middle */
+        private void offerBetween(double low, double high, double prior) {
+            double middle = (low + high) / 2;
+            int from = below(Math.nextUp(low)), to = below(high);
+            if (middle == low || middle == high || exponent(from, to) < 2 * NEGLIGIBLE) return;
+            if (from == to) { // all numbers in the range have the same rows below them
+                while (random.nextDouble() > OF_MIDDLE) {
+                    if (random.nextBoolean()) low = middle;
+                    else high = middle;
+                    middle = (low + high) / 2;
+                }
+                compete(middle, prior - Math.log(OF_MIDDLE) + exponent(from, to));
+                return;
+            }
+            offer(middle, prior);
+            offerBetween(low, middle, prior + PER_BIT);
+            offerBetween(middle, high, prior + PER_BIT);
+        }
+
+        private void offer(double centre, double prior) {
+            compete(centre, prior + exponent(below(centre), below(Math.nextUp(centre))));
+        }
+
+        /** That of (1) beside the one of a perfect centre, if the rows before a position are below, and from one on above. */
+        private double exponent(int from, int to) {
+            double all = before[sorted.length];
+            return -sharpness * (Math.max(before[from], all - before[to]) - all / 2);
+        }
+
+        /** The highest sum of a logarithm and Gumbel noise wins with a probability in proportion to the exponential. */
+        private void compete(double centre, double logarithm) {
+            double noisy = logarithm - Math.log(random.nextExponential());
+            if (noisy <= highest) return;
+            highest = noisy;
+            chosen = centre;
+        }
+
+        private int below(double value) {
+            int low = 0;
+            for (int high = sorted.length; low < high; ) {
+                int middle = (low + high) >>> 1;
+                if (sorted[middle] < value) low = middle + 1;
+                else high = middle;
+            }
+            return low;
+        }
     }
 
     private double spread(double[] values, int[] order, double centre, RandomGenerator random) {
@@ -148,25 +192,66 @@ public final class NoisyStatistics {
         return chosen;
     }
 
-    /** The frequent ones among the numbers 0, 1, ... of a column, in which NaN is a gap; the most frequent first. */
-    public List<Integer> frequent(double[] values) {
+    /**
+     * The categories of a column that may be named.
+     *
+     * @param named the most frequent first
+     * @param share of all rows that they have, about
+     */
+    public record Categories(List<Integer> named, double share) {}
+
+    /** The frequent ones among the numbers 0, 1, ... of a column, in which NaN is a gap. */
+    public Categories frequent(double[] values) {
         RandomGenerator random = random(values);
         Map<Integer, Double> counts = new TreeMap<>();
         for (int row = 0; row < values.length; row++)
             if (values[row] >= 0) counts.merge((int) values[row], weights[row], Double::sum);
-        double deviation = noise * Math.sqrt(questions);
-        double z = Math.sqrt(2) * Erf.erfcInv(2 * risk / (byClient ? MOST_CATEGORIES : 1));
-        counts.replaceAll((category, count) -> count + deviation * random.nextGaussian()); // (3)
-        double least = byClient && noise == 0 ? 0 : 1 + z * deviation;
-        return counts.keySet().stream()
+        counts.replaceAll((category, count) -> count + deviation() * random.nextGaussian()); // (3)
+        double least = least(deviation());
+        List<Integer> named = counts.keySet().stream()
                 .filter(category -> counts.get(category) > least)
                 .sorted(Comparator.comparing(category -> -counts.get(category)))
+                .toList();
+        return new Categories(
+                named,
+                named.stream().mapToDouble(counts::get).sum()
+                        / Arrays.stream(weights).sum());
+    }
+
+    private double deviation() {
+        return noise * Math.sqrt(questions);
+    }
+
+    /** The noisy count that a single row or client can hardly reach. */
+    private double least(double deviation) {
+        double z = Math.sqrt(2) * Erf.erfcInv(2 * risk / (byClient ? MOST_CATEGORIES : 1));
+        return byClient && noise == 0 ? 0 : 1 + z * deviation;
+    }
+
+    /**
+     * Those of the user's corrections that concern many rows, or many clients if these are protected. It counts as a list.
+     *
+     * @param cells for each correction, the number of cells that it has changed at each site
+     * @param columns the number of corrections that one row may have
+     */
+    public <T> List<T> frequent(Map<T, Map<String, Integer>> cells, int columns) {
+        double[] counts = cells.values().stream()
+                .mapToDouble(sites -> byClient
+                        ? sites.size()
+                        : sites.values().stream().mapToInt(count -> count).sum())
+                .toArray();
+        RandomGenerator random = random(counts);
+        double deviation = deviation() * Math.sqrt(byClient ? counts.length : columns);
+        List<T> all = List.copyOf(cells.keySet());
+        return IntStream.range(0, counts.length)
+                .filter(k -> counts[k] + deviation * random.nextGaussian() > least(deviation))
+                .mapToObj(all::get)
                 .toList();
     }
 
     /** The same question gets the same answer, and any other independent noise. */
     private RandomGenerator random(double[] values) {
-        ByteBuffer bytes = ByteBuffer.allocate(2 * values.length * Double.BYTES);
+        ByteBuffer bytes = ByteBuffer.allocate((values.length + weights.length) * Double.BYTES);
         bytes.asDoubleBuffer().put(values).put(weights);
         return NoiseSecret.generator(
                 "statistic " + asked++ + " of " + questions + " at " + noise, DigestUtils.sha256Hex(bytes.array()));

@@ -101,6 +101,14 @@ public record CellEdits(List<Replacement> replacements, List<GapMark> gaps, List
                 rescalings.stream().filter(own).toList());
     }
 
+    /** The rescalings, and these among the corrections that quote a cell. */
+    public CellEdits quoting(List<Edit> kept) {
+        return new CellEdits(
+                replacements.stream().filter(kept::contains).toList(),
+                gaps.stream().filter(kept::contains).toList(),
+                rescalings);
+    }
+
     /** The columns that are corrected. */
     public List<String> columns() {
         return all().stream().map(Edit::column).distinct().toList();

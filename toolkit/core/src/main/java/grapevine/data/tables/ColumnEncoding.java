@@ -5,12 +5,15 @@ import grapevine.base.Records;
 import grapevine.base.stored.Added;
 import grapevine.base.stored.Persistent;
 import grapevine.data.privacy.NoisyStatistics;
+import grapevine.data.privacy.RowHashes;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -46,6 +49,12 @@ public record ColumnEncoding(
 
     /** Tablesaw reads these words as booleans. */
     private static final Map<String, String> BOOLEANS = Map.of("t", "true", "y", "true", "f", "false", "n", "false");
+
+    /** The features that words without one of their own may share are called this, followed by a number. */
+    private static final String BUCKET = "\u2026";
+
+    private static final int BUCKETS = 256;
+    private static final double MOST_ROWS = 0.9; // with a smaller share, the named words leave the others buckets
 
     /** The position of a word that the training rows lack. */
     public static final int UNKNOWN = -1;
@@ -114,7 +123,7 @@ public record ColumnEncoding(
                 dottedMonthFirst);
     }
 
-    /** Takes fill, scaling and categories from noisy statistics of the training values. Rare words get no feature. */
+    /** Takes fill, scaling and categories from noisy statistics of the training values. If many rows have rare words, these share features by their hashes. */
     public ColumnEncoding estimated(double[] training, NoisyStatistics statistics) {
         boolean rounds = type == Type.NUMBER; // in any case, or one row would decide it for all
         Scaling scale = type == Type.WORDS
@@ -124,10 +133,12 @@ public record ColumnEncoding(
                                 .map(value -> rounds ? (float) value : value)
                                 .toArray(),
                         statistics);
-        List<String> kept = type != Type.WORDS
-                ? List.of()
-                : statistics.frequent(training).stream().map(words::get).toList();
-        if (type == Type.WORDS && kept.isEmpty()) kept = List.of(""); // a column needs a feature
+        List<String> kept = new ArrayList<>();
+        if (type == Type.WORDS) {
+            NoisyStatistics.Categories found = statistics.frequent(training);
+            found.named().forEach(word -> kept.add(words.get(word)));
+            if (found.share() < MOST_ROWS) IntStream.range(0, BUCKETS).forEach(k -> kept.add(BUCKET + k));
+        }
         return new ColumnEncoding(
                         name,
                         type,
@@ -216,6 +227,15 @@ public record ColumnEncoding(
         return parsed.values;
     }
 
+    private static String bucket(String word) {
+        return BUCKET + Math.floorMod(RowHashes.of(WordColumn.key(word)), BUCKETS);
+    }
+
+    /** The position of a word, or of the feature that it shares with others; else {@link #UNKNOWN}. */
+    int position(String word) {
+        return words.contains(word) ? words.indexOf(word) : words.indexOf(bucket(word));
+    }
+
     private double[] positions(WordColumn cells) {
         Records.require(
                 cells.words().size() < WordColumn.MAX_COUNTED,
@@ -229,7 +249,8 @@ public record ColumnEncoding(
             if (alike.containsKey(letter)) alike.putIfAbsent(value, alike.get(letter));
         });
         int[] codes = cells.words().stream()
-                .mapToInt(word -> exact.getOrDefault(word, alike.getOrDefault(WordColumn.key(word), UNKNOWN)))
+                .mapToInt(word -> exact.getOrDefault(
+                        word, alike.getOrDefault(WordColumn.key(word), exact.getOrDefault(bucket(word), UNKNOWN))))
                 .toArray();
         return Arrays.stream(cells.values)
                 .map(value -> Double.isNaN(value) ? value : codes[(int) value])

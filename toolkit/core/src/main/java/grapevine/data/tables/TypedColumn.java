@@ -85,8 +85,7 @@ public final class TypedColumn {
     /** Its values for an encoding that may lack some of its words. */
     public double[] valuesIn(ColumnEncoding fitted) {
         if (fitted.words().equals(encoding.words())) return values;
-        int[] positions =
-                encoding.words().stream().mapToInt(fitted.words()::indexOf).toArray();
+        int[] positions = encoding.words().stream().mapToInt(fitted::position).toArray();
         return Arrays.stream(values)
                 .map(value -> value >= 0 ? positions[(int) value] : value)
                 .toArray();

@@ -3,6 +3,7 @@ package grapevine.lab.setup;
 import grapevine.base.Records;
 import grapevine.channel.files.ClientOrder;
 import grapevine.core.GradientPrivacy;
+import grapevine.data.privacy.Protection;
 import grapevine.graph.SamplingProtocol;
 import grapevine.privacy.accounting.NoisyAggregation;
 import java.util.List;
@@ -49,6 +50,8 @@ public final class ForkRules {
         both.same(setup -> setup.timing().clocks() == null, "rounds that stay synchronous or asynchronous");
         both.same(
                 ForkRules::privacy, "differential privacy of the same kind, or none, since epsilon covers all rounds");
+        both.same(
+                setup -> setup.protection().map(Protection::delta), "the same delta, at which its curve gives epsilon");
         if (before.graphs() instanceof SamplingProtocol || after.graphs() instanceof SamplingProtocol)
             both.same(
                     ForkRules::ofProtocol,

@@ -41,7 +41,9 @@ class NoisyStatisticsTest {
 
     @Test
     void aScaleIsFoundWithoutARange() {
-        double[][] known = {{0, 1}, {2010, 5}, {-3e-6, 1e-6}, {35_000, 9000}, {1.7e12, 3e10}, {37, 0.5}};
+        double[][] known = {
+            {0, 1}, {2010, 5}, {-3e-6, 1e-6}, {35_000, 9000}, {1.7e12, 3e10}, {37, 0.5}, {48.137, 0.002}, {1.7e9, 3000}
+        };
         for (int trial = 0; trial < 4; trial++)
             for (double[] normal : known) {
                 Scale found = scale(
@@ -74,8 +76,12 @@ class NoisyStatisticsTest {
         int[] clients =
                 IntStream.range(0, ROWS).map(row -> row < ROWS / 2 ? 0 : row).toArray();
         for (int trial = 0; trial < 300; trial++) {
-            assertEquals(List.of(0, 1), draw(trial, 1, new int[0], ROWS, 0, 1).frequent(values));
-            assertEquals(List.of(0), draw(trial, 1, clients, ROWS, 0, 1).frequent(ofClient));
+            assertEquals(
+                    List.of(0, 1),
+                    draw(trial, 1, new int[0], ROWS, 0, 1).frequent(values).named());
+            assertEquals(
+                    List.of(0),
+                    draw(trial, 1, clients, ROWS, 0, 1).frequent(ofClient).named());
         }
     }
 

@@ -47,12 +47,16 @@ final class CellEditor {
     /** The spellings that each correction has replaced; for a rescaling, the units. */
     private final Map<Edit, Set<String>> changed = new LinkedHashMap<>();
 
+    /** For each correction that quotes a cell, the number of cells that it has changed at each site. */
+    final Map<Edit, Map<String, Integer>> counts = new LinkedHashMap<>();
+
     /** {@code clients} is the column that names each row's site, or null if its file does. */
     CellEditor(CellEdits edits, String clients, CellFormat format, Report report) {
         this.edits = edits;
         this.clients = clients;
         this.format = format;
         this.report = report;
+        for (Edit edit : edits.all()) if (!(edit instanceof Rescaling)) counts.put(edit, new HashMap<>());
     }
 
     /** Corrects the training rows, and reports corrections that fit nothing. {@code literal} columns match exactly. */
@@ -153,6 +157,7 @@ final class CellEditor {
         private final TextColumn text;
         private final boolean literal;
         private final List<List<Edit>> byRow = new ArrayList<>();
+        private final List<String> siteOfRow;
         private final ParsedColumn numbers;
         private final NumberParser parser;
         private final char mark;
@@ -162,7 +167,8 @@ final class CellEditor {
             text = table.column(column);
             List<Edit> all = editsOf(table, column);
             Map<String, List<Edit>> bySite = new HashMap<>();
-            for (String site : table.sites(clients)) {
+            siteOfRow = table.sites(clients);
+            for (String site : siteOfRow) {
                 if (!site.isEmpty()) sites.add(site);
                 byRow.add(bySite.computeIfAbsent(
                         site,
@@ -219,6 +225,7 @@ final class CellEditor {
             Set<String> seen = changed.computeIfAbsent(edit, first -> new LinkedHashSet<>());
             if (!(edit instanceof Rescaling rescaling)) {
                 seen.add(cell);
+                counts.get(edit).merge(key(siteOfRow.get(row)), 1, Integer::sum);
                 return edit instanceof Replacement replacement ? Cells.strip(replacement.to()) : "";
             }
             if (numbers.values[row] != 0 && seen.add(unit(cell)) && seen.size() == 2)

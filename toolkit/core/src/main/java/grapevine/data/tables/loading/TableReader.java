@@ -1,5 +1,6 @@
 package grapevine.data.tables.loading;
 
+import grapevine.base.Change;
 import grapevine.base.Quoted;
 import grapevine.base.Records;
 import grapevine.data.privacy.NoisyStatistics;
@@ -149,16 +150,17 @@ public final class TableReader {
     }
 
     /** Makes the user's corrections. Rows without a label stay if windows need their features. */
-    private void correct(List<TextTable> tables) {
+    private CellEditor correct(List<TextTable> tables) {
         for (TextTable table : tables) options.settled().drop(table, report);
-        new CellEditor(options.edits(), options.clients(), options.format(), report)
-                .correctTraining(tables, options.words());
+        CellEditor editor = new CellEditor(options.edits(), options.clients(), options.format(), report);
+        editor.correctTraining(tables, options.words());
         if (options.label() == null
                 || !options.dropUnlabelled()
-                || options.rows().hasWindows()) return;
+                || options.rows().hasWindows()) return editor;
         ColumnTypes types = new ColumnTypes(tables.get(0).name(), options, report);
         UnlabelledRows.drop(
                 tables, options, types.hasDeclaredClasses(TextTable.parts(tables, options.label())), report);
+        return editor;
     }
 
     /** Reads one column as texts, with the classes and clients that {@link #read(SiteFiles)} gives their rows. */
@@ -201,7 +203,7 @@ public final class TableReader {
     }
 
     private EncodedTable encode(String name, List<TextTable> tables, TestRows tests) {
-        correct(tables);
+        CellEditor editor = correct(tables);
         ExampleRows examples = new ExampleRows(name, tables, options, rules, tests.areGiven(), report);
         Optional<SourceInputs> saved = rules.savedWith(options.seed()).filter(inputs -> inputs.table() != null);
         Schema schema = new Schema(name, tables, examples.options, saved, report);
@@ -214,7 +216,9 @@ public final class TableReader {
 
         examples.split(schema.features, schema.label, schema.clients, false);
         TypedColumn clients = examples.clients(schema.clients);
-        NoisyStatistics noisy = rules.privacy() == null ? null : statistics(schema, clients, examples.trainingRows);
+        NoisyStatistics noisy = rules.privacy() == null
+                ? null
+                : statistics(schema, clients, examples.trainingRows, !editor.counts.isEmpty());
         TableEncoding encoding =
                 saved.map(SourceInputs::table).orElseGet(() -> fit(name, tables, schema, clients, examples, noisy));
         List<double[]> values = IntStream.range(0, schema.features.size())
@@ -246,15 +250,22 @@ public final class TableReader {
                                 ? Scaling.fit(train.labels)
                                 : Scaling.fit(schema.label.at(examples.trainingRows), noisy));
         if (noisy != null) examples.exposure = noisy.paidBy(examples.exposure);
+        // A private model's file must not quote a rare cell.
+        TableEncoding published = noisy == null || saved.isPresent() || editor.counts.isEmpty()
+                ? encoding
+                : Change.of(encoding, TableEncoding::edits)
+                        .to(options.edits()
+                                .quoting(noisy.frequent(
+                                        editor.counts, options.edits().columns().size())));
         Metadata metadata = examples.metadata()
-                .with("encoding", encoding)
+                .with("encoding", published)
                 .with("columns", schema.summary)
                 .with("notes", report.notes())
                 .with("clients", clients == null ? List.of() : clients.encoding.words());
-        return new EncodedTable(name, label.words(), train, test, metadata, examples.inputs(label, encoding));
+        return new EncodedTable(name, label.words(), train, test, metadata, examples.inputs(label, published));
     }
 
-    private NoisyStatistics statistics(Schema schema, TypedColumn clients, int[] rows) {
+    private NoisyStatistics statistics(Schema schema, TypedColumn clients, int[] rows, boolean corrected) {
         int lists = (int) schema.features.stream().filter(TypedColumn::isWords).count();
         return new NoisyStatistics(
                 rules.privacy(),
@@ -263,7 +274,7 @@ public final class TableReader {
                         .mapToInt(client -> (int) client)
                         .toArray(),
                 (schema.features.size() - lists) * (options.scaleBySite() ? 2 : 1) + (schema.label.isWords() ? 0 : 1),
-                lists);
+                lists + (corrected ? 1 : 0));
     }
 
     /** The encoding of the training rows; from their {@code noisy} statistics unless these are null. */
