@@ -39,7 +39,7 @@ LATENCY = f"""async attackers => {{
 # Draws the playground's present frame with one and two dots per pixel. No public call has the first resolution.
 FRAME_AS_PNG = """var session = Playground.class.getDeclaredMethod("session");
 session.setAccessible(true);
-var frame = ((grapevine.lab.playground.PlaySession<?>) session.invoke(playground)).frame();
+var frame = ((grapevine.lab.playground.PlaySession) session.invoke(playground)).frame();
 var png = frame.getClass().getDeclaredMethod("png", int.class);
 png.setAccessible(true);
 for (int dots : List.of(1, 2)) Files.write(Path.of("frame-" + dots + ".png"), (byte[]) png.invoke(frame, dots));"""

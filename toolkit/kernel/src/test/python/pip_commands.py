@@ -358,18 +358,18 @@ class Package(PackageCase):
         script.write_text("""
             var jars = System.getProperty("java.class.path").split(":");
             var ofChild = new java.net.URLClassLoader(new java.net.URL[] {new File(jars[0]).toURI().toURL()}, null);
-            System.out.println("children read " + jars[0] + " and find " + ofChild.loadClass("grapevine.JobFile"));
+            System.out.println("children read " + jars[0] + " and find " + ofChild.loadClass("grapevine.commands.JobCommand"));
             System.out.println("listed: " + Arrays.stream(jars).anyMatch(jar -> jar.endsWith("李/grapevine_kernel/lib/grapevine.jar")));
             """, "utf-8")  # fmt: skip
         said = self.grapevine("exec", script)
-        self.assertRegex(said, r"children read [ -~]* and find class grapevine.JobFile\nlisted: true")
+        self.assertRegex(said, r"children read [ -~]* and find class grapevine.commands.JobCommand\nlisted: true")
         self.assertIn("Łódź.jobs", self.grapevine("job", "Łódź.jobs", "0", status=2))
 
     def test_on_windows_nothing_is_moved_for_a_user_within_the_code_page(self):
         home = self.as_windows_user("Zoë")
         self.fake_jdk('echo "$* $TMP"')
-        self.assertIn(f".jar grapevine.JobFile Übung.jobs {home}\n", self.grapevine("job", "Übung.jobs"))
-        self.assertIn("EncodedCommand grapevine.JobFile %C5%81.jobs ", self.grapevine("job", "Ł.jobs"))
+        self.assertIn(f".jar grapevine.commands.JobCommand Übung.jobs {home}\n", self.grapevine("job", "Übung.jobs"))
+        self.assertIn("EncodedCommand grapevine.commands.JobCommand %C5%81.jobs ", self.grapevine("job", "Ł.jobs"))
         self.assertEqual([], list(self.folder.glob("ProgramData/*")))
 
     def test_on_windows_a_launch_folder_of_somebody_else_is_not_used(self):

@@ -260,7 +260,7 @@ def job(installation: Installation, arguments: Sequence[str]) -> int:
     if {"-h", "--help"} & set(arguments):
         print(f"usage: {installation.program} job FILE N\n\nDoes the N-th run, from 0, that Cluster.file(path) wrote to FILE.")
         return 0
-    replace_process([*installation.java(), "grapevine.JobFile", *arguments])
+    replace_process([*installation.java(), "grapevine.commands.JobCommand", *arguments])
 
 
 def peer(installation: Installation, arguments: Sequence[str]) -> int:

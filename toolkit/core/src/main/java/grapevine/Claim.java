@@ -3,21 +3,28 @@ package grapevine;
 import static grapevine.base.Records.require;
 
 import grapevine.Judgement.Role;
+import grapevine.base.Change;
+import grapevine.base.Component;
+import grapevine.base.Facade;
+import grapevine.base.Facades;
 import grapevine.base.Quoted;
-import grapevine.base.Records;
 import grapevine.base.files.FileNames;
 import grapevine.core.text.ColumnNames;
+import grapevine.lab.claims.ClaimPlan;
+import grapevine.lab.claims.ClaimRole;
+import grapevine.lab.claims.ClaimTrials;
+import grapevine.lab.claims.ContenderSettings;
+import grapevine.lab.claims.PilotTable;
 import grapevine.lab.report.Goal;
 import grapevine.lab.setup.Arguments;
 import grapevine.lab.store.PublishedRuns;
+import grapevine.lab.trials.RunPlaces;
+import grapevine.lab.trials.Scoring;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import tech.tablesaw.api.Table;
 
@@ -43,41 +50,23 @@ import tech.tablesaw.api.Table;
  *       the floor; see {@link Judgement#answer}.
  * </ol>
  */
-public final class Claim {
-    /**
-     * The settings of the claim.
-     *
-     * @param rates for the experiments without a grid of their own
-     * @param equivalence the equivalence margin; 0: the default
-     * @param file where runs are saved; null: nowhere
-     * @param published the runs that are taken from a file, and not computed
-     * @param cluster the machines that do the runs; null: this one
-     */
-    record Parts(
-            String statement,
-            Goal goal,
-            Map<Role, Contender> contenders,
-            List<Double> rates,
-            double margin,
-            double equivalence,
-            boolean ratios,
-            String unit,
-            List<Long> seeds,
-            List<Long> tuningSeeds,
-            boolean tuned,
-            Path file,
-            PublishedRuns published,
-            Cluster cluster) {}
+public final class Claim extends Facade<ClaimPlan> {
 
-    final Parts parts;
+    private Claim(ClaimPlan plan) {
+        super(plan);
+    }
 
-    private Claim(Parts parts) {
-        this.parts = parts;
+    private <T> Change<Claim, T> with(Component<ClaimPlan, T> setting) {
+        return value -> new Claim(inside().with(setting).to(value));
+    }
+
+    private <T> Change<Claim, T> at(Component<RunPlaces, T> place) {
+        return value -> with(ClaimPlan::places).to(inside().places().with(place).to(value));
     }
 
     /** A claim of higher accuracy for an equal number of gradients, with the seeds 101 to 105. */
     public static Claim that(String statement) {
-        return new Claim(new Parts(
+        return new Claim(new ClaimPlan(
                 Arguments.required("that", statement),
                 new Goal("accuracy", true),
                 Map.of(),
@@ -85,61 +74,51 @@ public final class Claim {
                 0,
                 0,
                 false,
-                Contender.GRADIENTS,
+                Scoring.GRADIENTS,
                 List.of(101L, 102L, 103L, 104L, 105L),
                 List.of(1000L),
                 true,
-                null,
-                new PublishedRuns(List.of()),
-                null));
+                RunPlaces.here(),
+                Contender.FUNCTIONS));
     }
 
-    private Claim with(String part, Object value) {
-        Map<String, Object> values = Records.components(parts);
-        values.put(part, value);
-        return new Claim(Records.rebuild(Parts.class, values));
-    }
-
-    private Claim with(Role role, Contender contender) {
-        Map<Role, Contender> contenders = new EnumMap<>(Role.class);
-        contenders.putAll(parts.contenders);
-        contenders.put(role, Arguments.required(role.toString(), contender));
-        return with("contenders", contenders);
+    private Claim as(ClaimRole role, Contender contender) {
+        return new Claim(inside().plus(role, Facades.inside(Arguments.required(role.toString(), contender))));
     }
 
     /** The algorithm that the claim is about. */
     public Claim system(Contender system) {
-        return with(Role.SYSTEM, system);
+        return as(ClaimRole.SYSTEM, system);
     }
 
     /** What the system is said to beat. */
     public Claim rival(Contender rival) {
-        return with(Role.RIVAL, rival);
+        return as(ClaimRole.RIVAL, rival);
     }
 
     /** The system without its idea, and otherwise unchanged. It may be the rival. */
     public Claim control(Contender control) {
-        return with(Role.CONTROL, control);
+        return as(ClaimRole.CONTROL, control);
     }
 
     /** Clients that train alone or, where there are none, what doing nothing scores. */
     public Claim floor(Contender floor) {
-        return with(Role.FLOOR, floor);
+        return as(ClaimRole.FLOOR, floor);
     }
 
     /** The metric, of which more is better. */
     public Claim highest(String metric) {
-        return with("goal", new Goal(Arguments.required("highest", metric), true));
+        return with(ClaimPlan::goal).to(new Goal(Arguments.required("highest", metric), true));
     }
 
     /** The metric, of which less is better. */
     public Claim lowest(String metric) {
-        return with("goal", new Goal(Arguments.required("lowest", metric), false));
+        return with(ClaimPlan::goal).to(new Goal(Arguments.required("lowest", metric), false));
     }
 
     /** The default grid of learning rates for all experiments. */
     public Claim rates(double... grid) {
-        return with("rates", Contender.sorted(grid));
+        return with(ClaimPlan::rates).to(ContenderSettings.sorted(grid));
     }
 
     /**
@@ -149,7 +128,7 @@ public final class Claim {
      */
     public Claim margin(double margin) {
         require(margin > 0 && Double.isFinite(margin), "margin(margin) needs a finite number > 0, got " + margin);
-        return with("margin", margin);
+        return with(ClaimPlan::margin).to(margin);
     }
 
     /**
@@ -162,12 +141,12 @@ public final class Claim {
         require(
                 margin > 0 && Double.isFinite(margin),
                 "equivalenceMargin(margin) needs a finite number > 0, got " + margin);
-        return with("equivalence", margin);
+        return with(ClaimPlan::equivalence).to(margin);
     }
 
     /** Compares by ratios instead of differences, for positive metrics that span powers of ten, such as errors. */
     public Claim ratios() {
-        return with("ratios", true);
+        return with(ClaimPlan::ratios).to(true);
     }
 
     /**
@@ -177,7 +156,7 @@ public final class Claim {
      */
     public Claim budget(String unit) {
         ColumnNames.check("budget", Arguments.required("budget", unit), ColumnNames.OF_PILOTS);
-        return with("unit", unit);
+        return with(ClaimPlan::unit).to(unit);
     }
 
     /**
@@ -188,10 +167,10 @@ public final class Claim {
         List<Long> seeds =
                 Arrays.stream(Arguments.required("seeds", reported)).boxed().toList();
         require(
-                areOtherSeeds(seeds, parts.tuningSeeds),
-                "seeds(seeds) needs different seeds, and not the tuning seed " + listed(parts.tuningSeeds) + ", got "
-                        + seeds);
-        return with("seeds", seeds);
+                areOtherSeeds(seeds, inside().tuningSeeds()),
+                "seeds(seeds) needs different seeds, and not the tuning seed " + listed(inside().tuningSeeds())
+                        + ", got " + seeds);
+        return with(ClaimPlan::seeds).to(seeds);
     }
 
     /** The seeds for tuning, by default 1000. The value with the best mean wins, and one that diverges with any loses. */
@@ -199,10 +178,10 @@ public final class Claim {
         List<Long> seeds =
                 Arrays.stream(Arguments.required("tunedOn", tuning)).boxed().toList();
         require(
-                areOtherSeeds(seeds, parts.seeds),
-                "tunedOn(seeds) needs different seeds, and not the reported seed " + listed(parts.seeds) + ", got "
+                areOtherSeeds(seeds, inside().seeds()),
+                "tunedOn(seeds) needs different seeds, and not the reported seed " + listed(inside().seeds()) + ", got "
                         + seeds);
-        return with("tuningSeeds", seeds);
+        return with(ClaimPlan::tuningSeeds).to(seeds);
     }
 
     private static boolean areOtherSeeds(List<Long> seeds, List<Long> taken) {
@@ -217,12 +196,12 @@ public final class Claim {
 
     /** Takes the middle of each grid instead of tuning, for a first look. */
     public Claim untuned() {
-        return with("tuned", false);
+        return with(ClaimPlan::tuned).to(false);
     }
 
     /** Saves each run to a JSON file and skips those already in it, like {@link Sweep#saveTo}. */
     public Claim saveTo(Path file) {
-        return with("file", Arguments.required("saveTo", file));
+        return at(RunPlaces::file).to(Arguments.required("saveTo", file));
     }
 
     /** As {@link #saveTo(Path)}, by the file's name: {@code saveTo("runs.json")}. */
@@ -236,7 +215,7 @@ public final class Claim {
      * published runs.
      */
     public Claim reuse(Path published) {
-        return with("published", new PublishedRuns(List.of(Arguments.required("reuse", published))));
+        return at(RunPlaces::published).to(new PublishedRuns(List.of(Arguments.required("reuse", published))));
     }
 
     /** As {@link #reuse(Path)}, by the file's name: {@code reuse("published.csv")}. */
@@ -249,7 +228,7 @@ public final class Claim {
      * {@link Contender#measuredBy} have to be records, since lambdas cannot be sent.
      */
     public Claim on(Cluster cluster) {
-        return with("cluster", Arguments.required("on", cluster));
+        return at(RunPlaces::cluster).to(Arguments.required("on", cluster)::run);
     }
 
     /**
@@ -257,7 +236,7 @@ public final class Claim {
      * test examples nor the reported seeds.
      */
     public Table pilot() {
-        return new ClaimRuns(parts, contenders()).pilot();
+        return PilotTable.of(new ClaimTrials(inside()));
     }
 
     /**
@@ -268,7 +247,7 @@ public final class Claim {
      * @throws IllegalStateException while runs wait in the file of {@link Cluster#file}
      */
     public Judgement run() {
-        return new ClaimRuns(parts, contenders()).judge();
+        return new Judgement(new ClaimTrials(inside()).judge());
     }
 
     /**
@@ -277,69 +256,12 @@ public final class Claim {
      * @param hyperparameter such as {@link Judgement#chosen}; NaN if the contender has no grid
      */
     public double score(Role role, double hyperparameter, long seed) {
-        Contender contender = contenders().get(Arguments.required("score", role));
-        boolean tuned = !contender.parts.grid().isEmpty();
-        require(
-                tuned ? hyperparameter > 0 : Double.isNaN(hyperparameter),
-                "score(role, hyperparameter, seed) needs " + (tuned ? "a value > 0" : "NaN") + " for the " + role
-                        + ", which has " + (tuned ? "a" : "no") + " grid, got " + hyperparameter);
-        ClaimJob job = ClaimJob.of(contender, hyperparameter, seed, false, parts.goal.metric(), parts.unit);
-        return ClaimJob.outcome(job.run()).value();
-    }
-
-    /** The contenders with their grids; the same object in two roles stays one. */
-    private Map<Role, Contender> contenders() {
-        Map<Contender, Contender> rated = new HashMap<>();
-        double[] rates = parts.rates.stream().mapToDouble(rate -> rate).toArray();
-        UnaryOperator<Contender> rate = one -> rates.length > 0
-                        && one.parts.trial() == null
-                        && one.parts.grid().isEmpty()
-                ? one.rates(rates)
-                : one;
-        Map<Role, Contender> all = new EnumMap<>(Role.class);
-        for (Role role : Role.values()) {
-            Contender given = parts.contenders.get(role);
-            require(given != null, "a claim needs a " + role + ", got none; call " + role + "(Contender.of(...))");
-            given.requireUnit(parts.unit);
-            all.put(role, rated.computeIfAbsent(given, rate));
-        }
-        requireEqualGrids(all);
-        requireEqualMeasures(all);
-        Contender rival = all.get(Role.RIVAL);
-        require(
-                !parts.tuned
-                        || rival.parts.trial() != null
-                        || !rival.parts.grid().isEmpty(),
-                "a claim needs a tuned rival, got no grid for " + Quoted.of(rival.toString())
-                        + "; call rates(0.03, 0.1, 0.3), or untuned() for a first look");
-        return all;
-    }
-
-    private static void requireEqualMeasures(Map<Role, Contender> all) {
-        Map<Boolean, List<Contender>> own = all.values().stream()
-                .filter(one -> one.parts.trial() == null)
-                .distinct()
-                .collect(Collectors.partitioningBy(one -> one.parts.measure() != null));
-        require(
-                own.get(true).isEmpty() || own.get(false).isEmpty(),
-                "a claim needs measuredBy(measure) for all its experiments or for none, got none for "
-                        + Quoted.of(own.get(false).toString()));
-    }
-
-    private static void requireEqualGrids(Map<Role, Contender> all) {
-        int size = all.get(Role.SYSTEM).parts.grid().size();
-        all.forEach((role, other) -> {
-            int own = other.parts.grid().size();
-            require(
-                    size < 2 || own == size || (role == Role.FLOOR && own == 0),
-                    "a claim needs the same tuning budget for all, " + size + " values like the system, got " + own
-                            + " for the " + role + " " + Quoted.of(other.toString()));
-        });
+        return inside().score(Judgement.of("score", role), hyperparameter, seed);
     }
 
     /** The statement. */
     @Override
     public String toString() {
-        return parts.statement;
+        return inside().statement();
     }
 }

@@ -1,8 +1,10 @@
 package grapevine;
 
 import grapevine.base.files.FileNames;
+import grapevine.lab.clusters.JobFile;
 import grapevine.lab.clusters.SparkModule;
 import grapevine.lab.setup.Arguments;
+import grapevine.lab.trials.SentJobs;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -39,7 +41,7 @@ public interface Cluster {
      * sees the file. The sweep prints the commands; then run the same cell again.
      */
     static Cluster file(Path file) {
-        return new JobFile(Arguments.required("Cluster.file", file));
+        return new JobFile(Arguments.required("Cluster.file", file), Contender.FUNCTIONS)::run;
     }
 
     /** As {@link #file(Path)}, by the file's name: {@code file("sweep.jobs")}. */
@@ -49,6 +51,6 @@ public interface Cluster {
 
     /** Does a job here. */
     static String answer(byte[] job) {
-        return Job.answer(job);
+        return SentJobs.answer(job, Contender.FUNCTIONS);
     }
 }

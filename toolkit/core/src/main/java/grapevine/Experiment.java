@@ -4,8 +4,11 @@ import ai.djl.nn.Block;
 import grapevine.algorithms.EuclideanAdam;
 import grapevine.algorithms.GossipSgd;
 import grapevine.algorithms.KlAdam;
+import grapevine.base.Change;
+import grapevine.base.Component;
+import grapevine.base.Facade;
+import grapevine.base.Facades;
 import grapevine.base.Records;
-import grapevine.base.files.FileLabels;
 import grapevine.base.files.FileNames;
 import grapevine.channel.Availability;
 import grapevine.channel.Channel;
@@ -15,7 +18,6 @@ import grapevine.charts.Chart;
 import grapevine.charts.LabelsChart;
 import grapevine.charts.Pictures;
 import grapevine.charts.TopologyDrawing;
-import grapevine.charts.card.Cards;
 import grapevine.core.Algorithm;
 import grapevine.core.Attack;
 import grapevine.core.Consensus;
@@ -41,28 +43,29 @@ import grapevine.graph.GraphSchedule;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
 import grapevine.graph.Weights;
-import grapevine.lab.cards.ExperimentCard;
-import grapevine.lab.cards.LoadedData;
+import grapevine.lab.experiments.ExperimentSettings;
+import grapevine.lab.runs.LiveRun;
 import grapevine.lab.setup.Arguments;
-import grapevine.lab.setup.ChosenLearningRate;
 import grapevine.lab.setup.FromData;
 import grapevine.lab.setup.Given;
 import grapevine.lab.setup.GraphFamily;
+import grapevine.lab.setup.Lineage;
 import grapevine.lab.setup.OwnTask;
 import grapevine.lab.setup.Saving;
 import grapevine.lab.setup.Setup;
 import grapevine.lab.setup.StartingWeights;
 import grapevine.lab.tensorboard.RunFolder;
-import grapevine.lab.warnings.ReplacedTasks;
 import grapevine.simulation.Attackers;
+import grapevine.simulation.Observation;
+import grapevine.simulation.Training;
 import grapevine.tasks.Agreement;
 import grapevine.tasks.Architectures;
 import grapevine.tasks.Models;
-import java.lang.ref.SoftReference;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -85,52 +88,22 @@ import java.util.function.UnaryOperator;
  * one local step, a constant learning rate, measurements after rounds 1, 2, 5 and every tenth, seed 0, a suitable
  * engine.
  */
-public final class Experiment {
-    private final Setup setup;
-    private final ChosenLearningRate chosenRate; // only for a warning; null unless learningRate(eta) set the rate
-    private final boolean partitionChosen; // then other data do not replace it, even if it equals the default
-    final Path tensorBoard; // null: none; outside the setup, so that no key, file or picture has it
+public final class Experiment extends Facade<ExperimentSettings> {
 
-    final LoadedData loaded;
-
-    static {
-        Cards.declare(Experiment.class, e -> ExperimentCard.of(e.toString(), e.setup, e.loaded));
-    }
-
-    private Experiment(Setup setup) {
-        this(setup, null, false, null, LoadedData.NONE);
-    }
-
-    private Experiment(
-            Setup setup, ChosenLearningRate chosenRate, boolean partitionChosen, Path tensorBoard, LoadedData loaded) {
-        this.loaded = loaded;
-        this.setup = setup;
-        this.chosenRate = chosenRate;
-        this.partitionChosen = partitionChosen;
-        this.tensorBoard = tensorBoard;
+    Experiment(ExperimentSettings settings) {
+        super(settings);
     }
 
     static Experiment of(Setup setup) {
-        return new Experiment(setup);
+        return new Experiment(ExperimentSettings.of(setup));
     }
 
-    /** An experiment with other settings, and this one's folder for TensorBoard. */
-    Experiment withSetup(Setup other) {
-        return new Experiment(other, null, false, tensorBoard, loaded);
-    }
-
-    Experiment with(String axis, Object value) {
-        Setup next = setup.with(axis, value);
-        if (setup.learning() instanceof OwnTask own && next.learning() instanceof FromData from)
-            ReplacedTasks.tell(own, axis, from);
-        boolean chosen = axis.equals("partition") || (partitionChosen && next.learning() instanceof FromData);
-        if (chosen && axis.equals("data"))
-            next = next.with("partition", setup.data("data(source)").partition());
-        return new Experiment(next, chosenRate, chosen, tensorBoard, loaded);
+    private <G extends Record, T> Change<Experiment, T> with(Component<G, T> setting) {
+        return value -> new Experiment(inside().choose(setting).to(value));
     }
 
     private Experiment withoutChosenRate() {
-        return new Experiment(setup, null, partitionChosen, tensorBoard, loaded);
+        return new Experiment(inside().with(ExperimentSettings::rate).to(null));
     }
 
     /** n clients in a circle; see {@link Topology#ring}. */
@@ -165,7 +138,7 @@ public final class Experiment {
 
     /** Any connected graph, such as {@code Topology.hypercube(4)} or {@code Topology.directedRing(8)}. */
     public static Experiment on(Topology topology) {
-        return new Experiment(Setup.on(topology));
+        return of(Setup.on(topology));
     }
 
     /** Several experiments side by side; with equal seeds, they share data, batches and initial models. */
@@ -182,7 +155,7 @@ public final class Experiment {
 
     /** The same experiment on another graph, which may have another number of clients. */
     public Experiment topology(Topology topology) {
-        return with("topology", Arguments.required("topology", topology));
+        return with(Setup::topology).to(Arguments.required("topology", topology));
     }
 
     /**
@@ -202,42 +175,42 @@ public final class Experiment {
      * MixingMatrix.of(graph, weights)}.
      */
     public Experiment mixing(Weights weights) {
-        return with("mixing", Arguments.required("mixing", weights));
+        return with(Setup::mixing).to(Arguments.required("mixing", weights));
     }
 
     /** Graphs that change from round to round, such as {@code new RandomEdges(0.5)}. */
     public Experiment graphs(GraphSchedule schedule) {
-        return with("graphs", Arguments.required("graphs", schedule));
+        return with(Setup::graphs).to(Arguments.required("graphs", schedule));
     }
 
     /** How links drop, delay, compress or corrupt messages. */
     public Experiment channel(Channel channel) {
-        return with("channel", Arguments.required("channel", channel));
+        return with(Setup::channel).to(Arguments.required("channel", channel));
     }
 
     /** Changes the channel, such as {@code c -> c.drop(0.1).staleness(3)}. */
     public Experiment channel(UnaryOperator<Channel> change) {
-        return channel(Arguments.required("channel", change).apply(setup.channel()));
+        return channel(Arguments.required("channel", change).apply(setup().channel()));
     }
 
     /** When clients are available, and when the network is partitioned. */
     public Experiment availability(Availability availability) {
-        return with("availability", Arguments.required("availability", availability));
+        return with(Setup::availability).to(Arguments.required("availability", availability));
     }
 
     /** Changes the availability, such as {@code a -> a.churn(0.1)}. */
     public Experiment availability(UnaryOperator<Availability> change) {
-        return availability(Arguments.required("availability", change).apply(setup.availability()));
+        return availability(Arguments.required("availability", change).apply(setup().availability()));
     }
 
     /** When clients compute and exchange models, and how long that takes. */
     public Experiment timing(Timing timing) {
-        return with("timing", Arguments.required("timing", timing));
+        return with(Setup::timing).to(Arguments.required("timing", timing));
     }
 
     /** Changes the timing, such as {@code t -> t.compute(new ExponentialTime(1))}. */
     public Experiment timing(UnaryOperator<Timing> change) {
-        return timing(Arguments.required("timing", change).apply(setup.timing()));
+        return timing(Arguments.required("timing", change).apply(setup().timing()));
     }
 
     /** When its Poisson clock rings, a client exchanges with a random neighbour; each exchange is one round. */
@@ -257,15 +230,7 @@ public final class Experiment {
     /** A data set from a source such as {@code new Csv(path, "label")}, which is loaded at once. */
     public Experiment data(Source source) {
         Records.require("data(source)", Arguments.required("data", source), "Source");
-        Dataset dataset = source.load();
-        Records.require(dataset != null, "data(source) needs a source that loads a data set, got null");
-        return new Experiment(
-                        setup,
-                        chosenRate,
-                        partitionChosen,
-                        tensorBoard,
-                        new LoadedData(source, new SoftReference<>(dataset)))
-                .with("data", source);
+        return new Experiment(inside().data(source));
     }
 
     /** Your own data set. */
@@ -276,7 +241,7 @@ public final class Experiment {
     /** How the data are split among the clients, such as {@code new ClassesPerClient(2)}; by default at random. */
     public Experiment partition(Partition partition) {
         Records.require("partition(partition)", Arguments.required("partition", partition), "Partition");
-        return with("partition", partition);
+        return with(FromData::partition).to(partition);
     }
 
     /** Label skew: the smaller alpha > 0, the more the clients differ; see {@link Dirichlet}. */
@@ -297,19 +262,19 @@ public final class Experiment {
     /** Unequal client sizes, such as {@code new DirichletSizes(0.5)}. */
     public Experiment imbalance(Imbalance sizes) {
         Records.require("imbalance(sizes)", Arguments.required("imbalance", sizes), "Imbalance");
-        return with("imbalance", sizes);
+        return with(FromData::imbalance).to(sizes);
     }
 
     /** Corrupts the training images of some clients, such as {@code new JpegNoise(2, 0.1)}. */
     public Experiment corruption(Corruption corruption) {
         Records.require("corruption(corruption)", Arguments.required("corruption", corruption), "Corruption");
-        return with("corruption", corruption);
+        return with(FromData::corruption).to(corruption);
     }
 
     /** Lets inputs, labels and the examples that have arrived differ by client and round. */
     public Experiment shift(Shift shift) {
         Records.require("shift(shift)", Arguments.required("shift", shift), "Shift");
-        return with("shift", shift);
+        return with(FromData::shift).to(shift);
     }
 
     /**
@@ -319,7 +284,7 @@ public final class Experiment {
      */
     public Experiment validation(double share) {
         Records.require(share > 0 && share < 1, "validation(share) needs 0 < share < 1, got " + share);
-        return with("validation", share);
+        return with(FromData::validation).to(share);
     }
 
     /**
@@ -328,7 +293,7 @@ public final class Experiment {
      */
     public Experiment publicExamples(double share) {
         Records.require(share > 0 && share < 1, "publicExamples(share) needs 0 < share < 1, got " + share);
-        return with("publicExamples", share);
+        return with(FromData::publicExamples).to(share);
     }
 
     /**
@@ -339,7 +304,7 @@ public final class Experiment {
      */
     public Experiment model(String name) {
         Models.named(Arguments.required("model", name)); // rejects unknown names at once
-        return with("model", new FromData.Named(name));
+        return with(FromData::model).to(new FromData.Named(name));
     }
 
     /**
@@ -354,12 +319,12 @@ public final class Experiment {
      * {@code FedGela} and {@code Kafal} refuse such a model, since they need an output for each class.
      */
     public Experiment model(Supplier<? extends Block> block) {
-        return with("model", new FromData.Own(Arguments.required("model", block)));
+        return with(FromData::model).to(new FromData.Own(Arguments.required("model", block)));
     }
 
     /** Different models for different clients, such as {@code new Architectures("mlp(16)", "leNet")}. */
     public Experiment model(Architectures architectures) {
-        return with("model", new FromData.PerClient(Arguments.required("model", architectures)));
+        return with(FromData::model).to(new FromData.PerClient(Arguments.required("model", architectures)));
     }
 
     /**
@@ -367,7 +332,7 @@ public final class Experiment {
      * default, a server pools those of the clients whose uploads have arrived, and they count as traffic.
      */
     public Experiment localStatistics() {
-        return with("localStatistics", true);
+        return with(FromData::localStatistics).to(true);
     }
 
     /**
@@ -376,7 +341,7 @@ public final class Experiment {
      * initializer and {@link #startFrom(Path)} take precedence.
      */
     public Experiment pyTorchInitialisation() {
-        return with("pyTorchInitialisation", true);
+        return with(FromData::pyTorchInitialisation).to(true);
     }
 
     /**
@@ -397,7 +362,7 @@ public final class Experiment {
      * @throws IllegalArgumentException if the file cannot be used; {@code run} rejects weights that do not fit the model
      */
     public Experiment startFrom(Path weights) {
-        return with("startFrom", StartingWeights.of(weights));
+        return new Experiment(inside().startFrom(StartingWeights.of(weights)));
     }
 
     /** As {@link #startFrom(Path)}, by the file's name: {@code startFrom("model.safetensors")}. */
@@ -407,10 +372,10 @@ public final class Experiment {
 
     /**
      * Declares that the weights of {@link #startFrom(Path)} reveal nothing about the clients' data, since they were trained
-     * on other data or on public ones. Without this, a private run that starts from them has an infinite epsilon.
+     * on other data or on public ones. Without this, a private run that starts from them has an infinite epsilon. It does not hold for weights that replace these later.
      */
     public Experiment publicStart() {
-        return with("publicStart", true);
+        return with(FromData::publicStart).to(true);
     }
 
     /**
@@ -418,12 +383,12 @@ public final class Experiment {
      * later replaces it, with a warning. The run does not close it.
      */
     public Experiment task(Task task) {
-        return with("learning", new OwnTask(Arguments.required("task", task)));
+        return with(Setup::learning).to(new OwnTask(Arguments.required("task", task)));
     }
 
     /** No learning: the clients average numbers that each drew from N(0, 1); see {@link Agreement}. */
     public Experiment consensusOnly() {
-        return with("learning", Setup.averaging(setup.topology()));
+        return with(Setup::learning).to(Setup.averaging(setup().topology()));
     }
 
     /** No learning: the clients average these numbers, one for each client, as in {@code consensusOnly(0, 6, 12)}. */
@@ -433,10 +398,7 @@ public final class Experiment {
 
     /** The algorithm: a shipped one such as {@code new NonlinearGossip(0.5, 0.3)}, or your own record. */
     public Experiment algorithm(Algorithm<?> algorithm) {
-        Experiment chosen = with("algorithm", algorithm);
-        if (chosenRate == null || chosenRate.usedBy((Record) algorithm)) return chosen;
-        chosenRate.warnDiscardedBy((Record) algorithm);
-        return chosen.withoutChosenRate();
+        return new Experiment(inside().algorithm(algorithm));
     }
 
     /** {@link GossipSgd} with its default learning rate. */
@@ -471,22 +433,22 @@ public final class Experiment {
 
     /** How clients merge the models they receive, such as {@code new TrimmedMean(1)}, instead of averaging them. */
     public Experiment consensus(Consensus operator) {
-        return with("consensus", Arguments.required("consensus", operator));
+        return with(Setup::consensus).to(Arguments.required("consensus", operator));
     }
 
     /** Makes this many random clients Byzantine, with an attack such as {@code new SignFlip()}. Scores exclude them. */
     public Experiment attack(int clients, Attack attack) {
-        return with("attack", new Attackers(clients, attack));
+        return with(Setup::attack).to(new Attackers(clients, attack));
     }
 
     /** Takes {@link #attack} back: all clients are honest. */
     public Experiment withoutAttack() {
-        return with("attack", null);
+        return with(Setup::attack).to(null);
     }
 
     /** Takes {@link #consensus} back: clients average the models they receive. */
     public Experiment withoutConsensus() {
-        return with("consensus", null);
+        return with(Setup::consensus).to(null);
     }
 
     /**
@@ -495,12 +457,7 @@ public final class Experiment {
      * replaces this one without a warning.
      */
     public Experiment learningRate(double eta) {
-        return new Experiment(
-                setup.hyperparameter("learningRate", eta),
-                new ChosenLearningRate(eta),
-                partitionChosen,
-                tensorBoard,
-                loaded);
+        return new Experiment(inside().learningRate(eta));
     }
 
     /**
@@ -508,17 +465,17 @@ public final class Experiment {
      * {@code gossipSgd()} this is SGD, with {@code euclideanAdam()} Adam.
      */
     public Experiment centralized() {
-        return with("centralized", true);
+        return with(Setup::centralized).to(true);
     }
 
     /** The number of samples that each client draws per step, >= 1. */
     public Experiment batch(int samples) {
-        return with("batch", samples);
+        return with(Training::batch).to(samples);
     }
 
     /** The number of steps that each client does per round, >= 1; only the last one communicates. */
     public Experiment localSteps(int steps) {
-        return with("localSteps", steps);
+        return with(Training::localSteps).to(steps);
     }
 
     /**
@@ -535,31 +492,31 @@ public final class Experiment {
                                         .count()
                                 < 2,
                 "trainWith(options) needs one loss, got several; add their terms in one LossFunction");
-        List<TrainingOption> all = new ArrayList<>(setup.training().trainWith());
+        List<TrainingOption> all = new ArrayList<>(setup().training().trainWith());
         for (TrainingOption option : Arguments.required("trainWith", options))
             all.add(Arguments.required("trainWith", option));
-        return with("trainWith", all);
+        return with(Training::trainWith).to(all);
     }
 
     /** How the learning rate changes over the rounds, such as {@code new CosineDecay(500)}. */
     public Experiment schedule(Schedule schedule) {
-        return with("schedule", Arguments.required("schedule", schedule));
+        return with(Training::schedule).to(Arguments.required("schedule", schedule));
     }
 
     /** Repeats the averaging in each round until the squared distances to the mean sum to at most V. */
     public Experiment gossipUntil(double V) {
         Records.require(V > 0 && V < Double.POSITIVE_INFINITY, "gossipUntil(V) needs a finite V > 0, got " + V);
-        return with("gossipUntil", V);
+        return with(Training::gossipUntil).to(V);
     }
 
     /** Starts each client at its own random model, instead of all at the same one. */
     public Experiment differentStarts() {
-        return with("differentStarts", true);
+        return with(Training::differentStarts).to(true);
     }
 
     /** Measures every {@code rounds} rounds, >= 1; by default after rounds 1, 2, 5 and every tenth. */
     public Experiment evaluateEvery(int rounds) {
-        return with("evaluateEvery", rounds);
+        return with(Observation::evaluateEvery).to(rounds);
     }
 
     /**
@@ -573,17 +530,17 @@ public final class Experiment {
      * classes. A test set that is no larger than the sample is used whole.
      */
     public Experiment evaluateOn(int examples) {
-        return with("evaluateOn", examples);
+        return with(Observation::evaluateOn).to(examples);
     }
 
     /** Adds a metric, such as {@code Metric.of("norm", s -> ...)}. */
     public Experiment metric(Metric metric) {
-        return with("metric", setup.observation().metrics(Arguments.required("metric", metric)));
+        return with(Observation::metric).to(setup().observation().metrics(Arguments.required("metric", metric)));
     }
 
     /** Keeps models for {@link Run#draws}: one in {@code every} rounds after {@code burnIn}, at most {@code most}. */
     public Experiment draws(int burnIn, int every, int most) {
-        return with("draws", new Thinning(burnIn, every, most));
+        return with(Observation::draws).to(new Thinning(burnIn, every, most));
     }
 
     /**
@@ -591,7 +548,7 @@ public final class Experiment {
      * processor and engine. Another machine may round differently, and long runs amplify that.
      */
     public Experiment seed(long seed) {
-        return with("seed", seed);
+        return with(Setup::seed).to(seed);
     }
 
     /**
@@ -601,7 +558,7 @@ public final class Experiment {
      * <p>The system property {@code grapevine.engine} changes the default.
      */
     public Experiment engine(String name) {
-        return with("engine", Engines.require(Arguments.required("engine", name)));
+        return with(Setup::engine).to(Engines.require(Arguments.required("engine", name)));
     }
 
     /**
@@ -624,7 +581,7 @@ public final class Experiment {
      * kernels may share the file. Claims and {@code play()} write no checkpoints.
      */
     public Experiment checkpointEvery(int rounds, Path path) {
-        return with("checkpointEvery", new Saving(rounds, path));
+        return with(Setup::checkpointEvery).to(new Saving(rounds, path));
     }
 
     /** As {@link #checkpointEvery(int, Path)}, by the file's name: {@code checkpointEvery(10, "long.run")}. */
@@ -640,7 +597,7 @@ public final class Experiment {
      * @throws IllegalArgumentException if the folder cannot be written; a later error only gives a warning
      */
     public Experiment tensorBoard(Path folder) {
-        return new Experiment(setup, chosenRate, partitionChosen, RunFolder.root(folder), loaded);
+        return new Experiment(inside().with(ExperimentSettings::tensorBoard).to(RunFolder.root(folder)));
     }
 
     /** As {@link #tensorBoard(Path)}, by the folder's name: {@code tensorBoard("logs")}. */
@@ -653,7 +610,7 @@ public final class Experiment {
      * last complete round.
      */
     public Run run(int rounds) {
-        return Run.of(this, rounds > 0).announced().run(rounds);
+        return started(rounds > 0).run(rounds);
     }
 
     /**
@@ -661,23 +618,23 @@ public final class Experiment {
      * data("spirals")} and other points in the plane, each client shows its examples and its decision regions.
      */
     public Playground play() {
-        return new Playground(this);
+        return new Playground(setup());
     }
 
     /** Runs until this virtual time, >= 0, and finishes the round in which it is reached. */
     public Run until(double time) {
-        return Run.of(this, time > 0).announced().until(time);
+        return started(time > 0).until(time);
     }
 
     /** Runs until a rule stops it, such as {@code new MetricAbove("accuracy", 0.9)}; see {@link Run#until(StoppingRule)}. */
     public Run until(StoppingRule rule) {
         Arguments.required("until", rule);
-        return Run.of(this, true).announced().until(rule);
+        return started(true).until(rule);
     }
 
     /** Resumes a saved run of this experiment, even if the experiment uses classes defined in a notebook. */
     public Run resume(Path saved) {
-        return Run.resume(this, saved);
+        return Run.of(LiveRun.resume(inside(), Arguments.required("resume", saved)));
     }
 
     /** As {@link #resume(Path)}, by the file's name: {@code resume("ring.run")}. */
@@ -687,34 +644,36 @@ public final class Experiment {
 
     /** The graph of the clients. */
     public Topology topology() {
-        return setup.graph();
+        return setup().graph();
     }
 
     /** The mixing matrix W. */
     public MixingMatrix mixing() {
-        return setup.weights();
+        return setup().weights();
     }
 
     /** The number of training examples per client and class, shape (clients, classes); targets are binned. */
     public int[][] labels() {
-        return setup.data("labels()").labels(setup.topology().clients(), setup.centralized(), setup.streams());
+        return setup().data("labels()").labels(setup().topology().clients(), setup().centralized(), setup().streams());
     }
 
     /** The indices of each client's training examples; {@code IndexPartition.write(indices, file)} saves them. */
     public List<int[]> partition() {
-        return setup.data("partition()").shares(setup.topology().clients(), setup.centralized(), setup.streams());
+        return setup().data("partition()")
+                .shares(setup().topology().clients(), setup().centralized(), setup().streams());
     }
 
     /** {@link #labels} as a heat map. */
     public Chart labelsChart() {
         int[][] counts = labels();
-        var from = setup.data("labelsChart()");
+        var from = setup().data("labelsChart()");
         return LabelsChart.of(counts, from.shown(from.source().load()).classes());
     }
 
     /** Some training images of each client, as it sees them. */
     public Pictures pictures() {
-        return setup.data("pictures()").pictures(setup.topology().clients(), setup.centralized(), setup.streams());
+        return setup().data("pictures()")
+                .pictures(setup().topology().clients(), setup().centralized(), setup().streams());
     }
 
     /** A drawing of the graph. */
@@ -725,21 +684,32 @@ public final class Experiment {
     /** Whether both have the same settings, regardless of the order in which they were chosen. */
     @Override
     public boolean equals(Object other) {
-        return other instanceof Experiment that && setup.equals(that.setup);
+        return other instanceof Experiment that && inside().equals(that.inside());
     }
 
     @Override
     public int hashCode() {
-        return setup.hashCode();
+        return inside().hashCode();
     }
 
     /** The Java expression that creates this experiment. */
     @Override
     public String toString() {
-        return FileLabels.withFolders(() -> ExperimentText.of(setup));
+        return inside().toString();
     }
 
     Setup setup() {
-        return setup;
+        return inside().setup();
+    }
+
+    private Run started(boolean forRounds) {
+        return Run.of(LiveRun.of(inside(), Lineage.NONE, forRounds).announced());
+    }
+
+    /** A user's change for the machinery, which is told by null if it gives no experiment. */
+    static UnaryOperator<ExperimentSettings> ofSettings(UnaryOperator<Experiment> change) {
+        return settings -> Optional.ofNullable(change.apply(new Experiment(settings)))
+                .map(Facades::inside)
+                .orElse(null);
     }
 }

@@ -9,19 +9,14 @@ import grapevine.charts.Drawable;
 import grapevine.charts.play.PlayScreen;
 import grapevine.charts.play.Playable.Setting;
 import grapevine.charts.render.Paper;
-import grapevine.lab.playground.PlayCode;
 import grapevine.lab.playground.PlaySession;
 import grapevine.lab.playground.PlayedRun;
+import grapevine.lab.runs.LiveRun;
 import grapevine.lab.setup.Arguments;
-import grapevine.lab.setup.ForkText;
-import grapevine.lab.setup.Lineage;
 import grapevine.lab.setup.Setup;
-import grapevine.lab.warnings.WarningLog;
-import grapevine.simulation.Simulation;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * An experiment to play with. In a notebook it shows the clients beside a growing curve, with controls that change the
@@ -37,70 +32,13 @@ import java.util.function.Consumer;
  * starts a new curve. A click on a client shows its round, as {@link Run#inspect} does. Scripts, and notebooks that a program runs, get a still picture.
  */
 public final class Playground implements AutoCloseable, Drawable {
-    private final PlaySession<Run> session;
+    private final PlaySession session;
     private final PlayScreen screen;
 
-    Playground(Experiment experiment) {
-        Setup own = experiment.setup().unsaved();
-        session = new PlaySession<>(new Played(Run.of(Experiment.of(own), true).announced(), own));
-        screen = PlayScreen.open(
-                this, session, () -> new PlaySession<>(new Played(Run.of(Experiment.of(own), true), own)));
-    }
-
-    /** A run, and the settings of the experiment whose playground it is. */
-    private record Played(Run run, Setup own) implements PlayedRun<Run> {
-        @Override
-        public Setup setup() {
-            return run.experiment().setup();
-        }
-
-        @Override
-        public Simulation<?> simulation() {
-            return run.simulation();
-        }
-
-        @Override
-        public void step() {
-            run.stepUnnoticed();
-        }
-
-        @Override
-        public String inspect(int client) {
-            return run.inspectAtOnce(client).html();
-        }
-
-        @Override
-        public Played restart(Setup setup, Consumer<String> notes) {
-            Run start = Run.of(Experiment.of(setup), true);
-            start.warningTo(new WarningLog(line -> notes.accept(line.replaceFirst("^warning: ", "")), notes)
-                    .after(run.optionWarnings()));
-            return new Played(start, own);
-        }
-
-        @Override
-        public Played fork(Setup setup, Consumer<String> notes) {
-            return new Played(run.fork(e -> Experiment.of(setup), notes, notes), own);
-        }
-
-        @Override
-        public String code() {
-            Lineage lineage = run.lineage();
-            Setup first = lineage.isEmpty()
-                    ? setup()
-                    : lineage.forks().get(0).before().get();
-            String start = PlayCode.isWritable(own)
-                    ? lineage.firstCall(run.experiment())
-                    : PlayCode.VARIABLE
-                            + new ForkText(own, first, ExperimentText::call)
-                                    .calls()
-                                    .orElse("");
-            return start + lineage.calls(run.rounds(), "\n    ");
-        }
-
-        @Override
-        public void close() {
-            run.close();
-        }
+    Playground(Setup experiment) {
+        Setup own = experiment.unsaved();
+        session = new PlaySession(new PlayedRun(LiveRun.of(own).announced(), own));
+        screen = PlayScreen.open(this, session, () -> new PlaySession(new PlayedRun(LiveRun.of(own), own)));
     }
 
     /**
@@ -109,7 +47,7 @@ public final class Playground implements AutoCloseable, Drawable {
      * @throws IllegalStateException if the playground is closed, or its cell has run again
      */
     public Run run() {
-        return session.run().fork(e -> e);
+        return Run.of(session.run()).fork(e -> e);
     }
 
     /** The lines of Java that repeat what was played, bit for bit: {@code run} is the last curve. */
@@ -169,7 +107,7 @@ public final class Playground implements AutoCloseable, Drawable {
         return refreshed();
     }
 
-    PlaySession<Run> session() {
+    PlaySession session() {
         return session;
     }
 
@@ -181,7 +119,7 @@ public final class Playground implements AutoCloseable, Drawable {
     /** The chart of the {@link #run()}, for a figure. */
     @Override
     public Chart chart() {
-        return session.run().chart();
+        return Run.of(session.run()).chart();
     }
 
     @Override

@@ -1,7 +1,8 @@
 package grapevine;
 
+import grapevine.base.Facade;
 import grapevine.charts.card.CardPart;
-import grapevine.charts.card.Cards;
+import grapevine.charts.card.HasCard;
 
 /**
  * One client in one round: its recall for each class, what it computed, what reached it, and what a defence discarded. A
@@ -29,25 +30,19 @@ import grapevine.charts.card.Cards;
  *
  * <p>Only a defence that was chosen with {@code consensus} is measured, and not if its messages are very many and large.
  */
-public final class RoundView {
-
-    static {
-        Cards.declare(RoundView.class, view -> view.card);
-    }
-
-    private final CardPart card;
+public final class RoundView extends Facade<HasCard> {
 
     RoundView(CardPart card) {
-        this.card = card;
+        super(() -> card);
     }
 
     /** The card as part of a page. It has no scripts, and loads nothing from elsewhere. */
     public String html() {
-        return card.html();
+        return inside().card().html();
     }
 
     @Override
     public String toString() {
-        return card.text();
+        return inside().card().text();
     }
 }

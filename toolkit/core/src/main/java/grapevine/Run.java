@@ -1,72 +1,39 @@
 package grapevine;
 
-import static grapevine.base.Records.require;
-
+import grapevine.base.Facade;
 import grapevine.base.UserNotes;
-import grapevine.base.files.FileLabels;
 import grapevine.base.files.FileNames;
 import grapevine.charts.Chart;
 import grapevine.charts.Curves;
 import grapevine.charts.Drawable;
-import grapevine.charts.Film;
-import grapevine.charts.Live;
 import grapevine.charts.Pictures;
 import grapevine.charts.Tables;
-import grapevine.charts.Trajectories;
-import grapevine.charts.card.CardPart;
-import grapevine.charts.figure.MissingSeeds;
 import grapevine.core.History;
-import grapevine.core.Measurement;
-import grapevine.core.Messages.Message;
 import grapevine.core.Metric;
 import grapevine.core.NotFinite;
 import grapevine.core.StoppingRule;
-import grapevine.core.evaluation.TestSample;
 import grapevine.core.measures.MetricTable;
-import grapevine.core.measures.TargetCost;
-import grapevine.core.text.RoundText;
 import grapevine.inference.TrainedModel;
 import grapevine.lab.cards.RoundCard;
 import grapevine.lab.leakage.CuriousReceiver;
 import grapevine.lab.paths.PathsChart;
-import grapevine.lab.report.ThinnedHistory;
+import grapevine.lab.pictures.Origin;
 import grapevine.lab.running.ClientTable;
 import grapevine.lab.running.RunTables;
 import grapevine.lab.running.RunViews;
 import grapevine.lab.running.Runner;
-import grapevine.lab.running.TargetSearch;
-import grapevine.lab.running.TestingHint;
+import grapevine.lab.runs.LiveRun;
+import grapevine.lab.runs.RunProgress;
 import grapevine.lab.setup.Arguments;
-import grapevine.lab.setup.ClientSample;
-import grapevine.lab.setup.ExperimentMetrics;
-import grapevine.lab.setup.FileContents;
-import grapevine.lab.setup.Lineage;
-import grapevine.lab.setup.Setup;
-import grapevine.lab.store.Checkpointer;
-import grapevine.lab.store.RunLimit;
-import grapevine.lab.tensorboard.RunEvents;
-import grapevine.lab.warnings.UnusedExamples;
-import grapevine.lab.warnings.WarningLog;
-import grapevine.machine.gpu.Devices;
 import grapevine.metrics.ClassificationReport;
 import grapevine.privacy.CuriousClient;
-import grapevine.simulation.Simulation;
-import grapevine.simulation.local.PrivacyLedger;
 import grapevine.tasks.models.ModelTask;
 import java.nio.file.Path;
-import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.IntConsumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tech.tablesaw.api.Table;
 
@@ -86,45 +53,38 @@ import tech.tablesaw.api.Table;
  * continues from there. {@link #failed()} returns the last run that failed. A run whose loss explodes, or that ends no
  * better than a constant answer, prints a warning.
  */
-public final class Run implements AutoCloseable, Drawable {
-    private static final AtomicReference<Run> FAILED = new AtomicReference<>();
+public final class Run extends Facade<LiveRun> implements AutoCloseable, Drawable {
 
-    private final Experiment experiment;
-    private final Runner runner;
-    private final Simulation<?> loop;
-    private final RunViews views;
-    private final Set<String> notes = new HashSet<>(); // that were printed
-    final RunEvents events;
-    private Live lastShown = Live.open("", 0); // at first it shows nothing, and only tells where this was made
-
-    private Run(Experiment experiment, Runner runner) {
-        this.experiment = experiment;
-        this.runner = runner;
-        loop = runner.loop;
-        views = new RunViews(runner, experiment);
-        events = new RunEvents(experiment.tensorBoard, runner);
+    private Run(LiveRun run) {
+        super(run);
     }
 
-    private Run(Runner runner) {
-        this(Experiment.of(runner.setup), runner);
+    static Run of(LiveRun run) {
+        return run.facade(Run.class, Run::new);
     }
 
-    /** Creates a run without starting it. After an unexpected failure, {@link #failed()} returns no older run. */
-    static Run of(Experiment experiment, boolean rounds) {
-        return of(experiment, Lineage.NONE, rounds);
+    private <T> T read(Function<Runner, T> reader) {
+        return inside().read(reader);
     }
 
-    /** Creates a run whose lineage has no forks, but may name its noise. */
-    static Run of(Experiment experiment, Lineage lineage, boolean rounds) {
-        try {
-            Setup setup = experiment.setup();
+    private <T> T view(Function<RunViews, T> viewer) {
+        return read(runner -> viewer.apply(new RunViews(runner, inside().experiment)));
+    }
 
-            return new Run(experiment, new Runner(setup, lineage, setup.initialModel(), rounds));
-        } catch (IllegalArgumentException refused) {
-            throw refused;
-        } catch (RuntimeException | Error lost) {
-            FAILED.set(null);
-            throw lost;
+    /** A chart from which the run can be repeated. */
+    private Chart drawn(Function<Runner, Chart> drawing) {
+        return read(runner -> drawing.apply(runner).from(inside().origin()));
+    }
+
+    private Run going(Consumer<RunProgress> rounds) {
+        synchronized (inside()) {
+            try {
+                rounds.accept(inside().progress);
+                return this;
+            } catch (NotFinite diverged) {
+                throw new Divergence(
+                        diverged.getMessage() + "; Run.failed() is the run at round " + rounds(), this, diverged);
+            }
         }
     }
 
@@ -135,16 +95,15 @@ public final class Run implements AutoCloseable, Drawable {
      * line for each call. If you continue a long run for a few rounds, that chart has 1,000 of its measurements, and
      * {@code chart()} has all. If testing takes most of the time, the line says so.
      */
-    public synchronized Run run(int rounds) {
+    public Run run(int rounds) {
         Arguments.requireRounds(rounds);
-        int end = (int) Math.min(Integer.MAX_VALUE, (long) loop.round() + rounds);
-        return shown(Live.start("", loop.round(), end), end, progress -> run(rounds, progress));
+        return going(shown -> shown.run(rounds));
     }
 
     /** Runs until this virtual time, >= 0, and finishes the round in which it is reached. */
-    public synchronized Run until(double time) {
+    public Run until(double time) {
         Arguments.requireTime(time);
-        return shown(Live.open("", loop.round()), 0, progress -> until(time, progress));
+        return going(shown -> shown.until(time));
     }
 
     /**
@@ -155,9 +114,9 @@ public final class Run implements AutoCloseable, Drawable {
      * one. An asynchronous run gets that many events for each client. Rounds during a temporary split or a pause in a
      * trace do not count.
      */
-    public synchronized Run untilBytes(double bytes) {
+    public Run untilBytes(double bytes) {
         Arguments.requireBytes(bytes);
-        return shown(Live.open("", loop.round()), 0, progress -> untilBytes(bytes, progress));
+        return going(shown -> shown.untilBytes(bytes));
     }
 
     /**
@@ -166,30 +125,8 @@ public final class Run implements AutoCloseable, Drawable {
      *
      * @throws IllegalArgumentException if the run does not measure the rule's metric
      */
-    public synchronized Run until(StoppingRule rule) {
-        watch(rule);
-        boolean[] stopped = {false};
-        shown(Live.open("", loop.round()), 0, progress -> stopped[0] = until(rule, progress));
-        if (!Thread.currentThread().isInterrupted()) reportStop("", stopped[0]);
-        return this;
-    }
-
-    synchronized void watch(StoppingRule rule) {
-        runner.stopping.watch(Arguments.required("until", rule));
-    }
-
-    /** Runs until the rule that is watched stops it, and returns whether it did. */
-    synchronized boolean until(StoppingRule rule, IntConsumer afterRound) {
-        boolean[] stopped = {false};
-        running(
-                RunLimit.ofRule(rule.maxRounds(), runner.stopping::reaches),
-                afterRound,
-                (left, told) -> stopped[0] = runner.stopping.run(left, told));
-        return stopped[0];
-    }
-
-    synchronized void reportStop(String label, boolean stopped) {
-        runner.stopping.report(label, stopped);
+    public Run until(StoppingRule rule) {
+        return going(shown -> shown.until(rule));
     }
 
     /**
@@ -200,8 +137,8 @@ public final class Run implements AutoCloseable, Drawable {
      * <p>It is also repeated if the best round lies before the checkpoint from which it went on. After {@code resume}
      * or a fork, call {@code until} first, since only that looks for the best round.
      */
-    public synchronized Run best() {
-        return new Run(runner.best());
+    public Run best() {
+        return of(inside().best());
     }
 
     /**
@@ -232,30 +169,11 @@ public final class Run implements AutoCloseable, Drawable {
      *
      * @throws IllegalArgumentException if the run cannot go on with the change
      */
-    public synchronized Run fork(UnaryOperator<Experiment> change) {
-        return fork(change, UserNotes::print, System.err::println);
-    }
-
-    /** The same, with places for what it has to say. */
-    synchronized Run fork(UnaryOperator<Experiment> change, Consumer<String> notes, Consumer<String> warnings) {
-        Experiment next = Arguments.required("fork", change).apply(experiment.withSetup(runner.setup.unsaved()));
-        require(next != null, "fork(change) needs a change that gives an experiment, got null");
-        return new Run(next, runner.fork(next.setup(), this::recorded, notes, warnings));
-    }
-
-    /** The entry of a fork in the lineage. Its stored code names no folders, but its printed code does. */
-    private Lineage.Fork recorded(Setup after) {
-        Lineage.Fork fork = RunFile.fork(runner, after);
-        FileLabels.of(fork.code(), FileLabels.withFolders(() -> RunFile.fork(runner, after)
-                .code()));
-        return fork;
-    }
-
-    /** The run of a picture, repeated up to its last fork; one without forks is at its start. */
-    static Run atLastFork(Origin.Part stored) {
-        if (stored.lineage().isEmpty()) return of(stored.experiment(), stored.rounds() > 0);
-        return new Run(
-                stored.experiment(), Runner.atLastFork(stored.experiment().setup(), stored.lineage()));
+    public Run fork(UnaryOperator<Experiment> change) {
+        return of(inside().fork(
+                        Experiment.ofSettings(Arguments.required("fork", change)),
+                        UserNotes::print,
+                        System.err::println));
     }
 
     /**
@@ -267,184 +185,19 @@ public final class Run implements AutoCloseable, Drawable {
                 .toArray(Run[]::new));
     }
 
-    /** The log to which it warns of its options. */
-    WarningLog optionWarnings() {
-        return runner.optionWarnings();
-    }
-
-    /** Warns of its options to a log, now and after further rounds. */
-    Run warningTo(WarningLog log) {
-        runner.warnTo(log);
-        return this;
-    }
-
-    /** Does the first round if that may refuse an option, so that a comparison does not end with this after long runs. */
-    synchronized void checkOptions() {
-        Setup setup = runner.setup;
-        boolean options =
-                setup.consensus() != null || !setup.training().trainWith().isEmpty();
-        if (!options || loop.round() > 0 || setup.checkpointEvery() != null) return;
-        try {
-            loop.run(1, round -> {});
-        } catch (IllegalStateException failed) {
-            return; // the round was taken back, and fails again in the run's turn, where the others go on
-        }
-    }
-
-    /** This run, after the warnings about its options are printed. */
-    Run announced() {
-        runner.warnTo(new WarningLog());
-        UnusedExamples.print(Stream.of(runner.setup));
-        return this;
-    }
-
-    Lineage lineage() {
-        return runner.lineage;
-    }
-
-    Simulation<?> simulation() {
-        return loop;
-    }
-
-    /** Does a round without showing it. If that fails, {@link #failed()} stays the run that it was. */
-    synchronized void stepUnnoticed() {
-        Run earlier = FAILED.get();
-        try {
-            run(1, round -> {});
-        } finally {
-            FAILED.compareAndSet(this, earlier);
-        }
-    }
-
-    private Run shown(Live live, int end, Consumer<IntConsumer> running) {
-        int start = loop.round();
-        lastShown = live.continuing(lastShown);
-        TestingHint hint = countedIn(new TestingHint());
-        Runnable discountSkipped = () -> {
-            if (skipped() > 0) live.expect(start + skipped(), end > 0 ? end : RoundText.UNKNOWN);
-        };
-        String[] note = {""}; // formatting it takes as long as a small round
-        int[] noted = {-1}; // the round of its measurement
-        try {
-            running.accept(done -> {
-                discountSkipped.run();
-                History recorded = loop.recorded();
-                if (recorded.last().round() != noted[0]) note[0] = note(recorded);
-                noted[0] = recorded.last().round();
-                live.update(done, note[0] + hint.text(), () -> chart(loop.recorded(), end));
-            });
-        } catch (NotFinite diverged) {
-            String where = "; Run.failed() is the run at round " + rounds();
-            throw new Divergence(diverged.getMessage() + where, this, diverged);
-        } finally {
-            discountSkipped.run();
-            History newest = ThinnedHistory.after(loop.round() - start, newest());
-            if (!newest.rows().isEmpty()) live.finish(loop.round(), note(newest) + hint.text(), () -> chart(newest, 0));
-        }
-        warning().ifPresent(System.err::println);
-        return this;
-    }
-
-    boolean hasOwnObjective() {
-        return runner.hasOwnObjective();
-    }
-
-    synchronized Optional<String> warning() {
-        return runner.warning();
-    }
-
     /**
      * The last run that failed, as it was after its last complete round. It may have diverged, run out of memory, or
      * met an error in an algorithm, a task or a metric. It is kept until it is closed or another run fails.
      */
     public static Run failed() {
-        Run run = FAILED.get();
-        if (run == null)
-            throw new IllegalStateException(
-                    "Run.failed() needs a run that failed, got none; run(rounds) returns one that succeeds");
-        return run;
-    }
-
-    History newest() {
-        return runner.newest();
-    }
-
-    synchronized void run(int rounds, IntConsumer afterRound) {
-        running(RunLimit.of(rounds, Job.UNLIMITED), afterRound, loop::run);
-    }
-
-    synchronized void run(int rounds, long bytes, IntConsumer afterRound) {
-        running(RunLimit.of(rounds, bytes), afterRound, (left, told) -> loop.run(left, bytes, told));
-    }
-
-    synchronized void until(double time, IntConsumer afterRound) {
-        running(RunLimit.ofTime(time), afterRound, (left, told) -> loop.until(time, told));
-    }
-
-    synchronized void untilBytes(double bytes, IntConsumer afterRound) {
-        running(
-                RunLimit.of(Integer.MAX_VALUE, (long) bytes),
-                afterRound,
-                (left, told) -> loop.untilBytes((long) bytes, told));
-    }
-
-    /** Uses and writes checkpoints, and keeps the run if it fails. */
-    private void running(RunLimit limit, IntConsumer afterRound, Checkpointer.Rounds rounds) {
-        runner.goingOn();
-        try {
-            boolean[] first = {true};
-            IntConsumer warning = round -> {
-                if (first[0]) runner.warnOfOptions(false);
-                first[0] = false;
-                runner.noteAbsentTime();
-                events.afterRound();
-                afterRound.accept(round);
-            };
-            runner.checkpointer.run(limit, () -> RunFile.experiment(runner), warning, rounds);
-            runner.warnOfOptions(true);
-            events.afterCall();
-        } catch (RuntimeException | Error failure) {
-            FAILED.set(this);
-            events.failed(failure);
-            throw failure;
-        }
-    }
-
-    /** The rounds that the last call took from a checkpoint. */
-    int skipped() {
-        return runner.checkpointer.skipped();
-    }
-
-    synchronized long gradients() {
-        return loop.gradients();
-    }
-
-    synchronized History recorded() {
-        return loop.recorded();
-    }
-
-    TestingHint countedIn(TestingHint hint) {
-        return hint.including(runner);
-    }
-
-    String note(History history) {
-        String metric = MetricTable.mainMetric(history.metrics());
-        return metric
-                + String.format(Locale.ROOT, " %.4g", history.last().mean(metric))
-                + TestSample.remark(history.last(), metric)
-                + ClientSample.remark(runner.setup, history.last(), metric)
-                + deviceNote(List.of(this));
-    }
-
-    /** The devices of some runs for a line of progress; empty if it is the CPU and none was chosen. */
-    static String deviceNote(Collection<Run> runs) {
-        String devices = runs.stream().map(Run::device).distinct().collect(Collectors.joining(", "));
-        return devices.equals("cpu") && Devices.chosen().isEmpty() ? "" : " · " + devices;
+        return of(LiveRun.failed()
+                .orElseThrow(() -> new IllegalStateException(
+                        "Run.failed() needs a run that failed, got none; run(rounds) returns one that succeeds")));
     }
 
     /** Where the run computes: {@code cpu}, or a GPU such as {@code gpu:0 (Tesla T4)}; see {@link grapevine.core.Engines#useDevice}. */
     public String device() {
-        return runner.device;
+        return inside().runner.device;
     }
 
     /**
@@ -477,21 +230,14 @@ public final class Run implements AutoCloseable, Drawable {
      * -Dgrapevine.deviceNeutral=true} switches off this path and the fusion of algebra. The results then agree up to
      * rounding, except that dropout draws other masks in small networks.
      */
-    public synchronized String gradientPath() {
-        return loop.task() instanceof ModelTask task ? task.gradientPath() : "computed by the task itself";
-    }
-
-    private Chart chart(History history, int end) {
-        return Curves.growing(Map.of(label(), history), MetricTable.mainMetric(history.metrics()), end);
-    }
-
-    private String label() {
-        return FileContents.hidden(lineage().isEmpty() ? experiment.toString() : toString(), experiment.setup());
+    public String gradientPath() {
+        return read(runner ->
+                runner.loop.task() instanceof ModelTask task ? task.gradientPath() : "computed by the task itself");
     }
 
     /** The measurements so far; with {@link Experiment#evaluateOn}, on the sample of the test set. */
-    public synchronized History history() {
-        return loop.history();
+    public History history() {
+        return read(runner -> runner.loop.history());
     }
 
     /**
@@ -499,42 +245,14 @@ public final class Run implements AutoCloseable, Drawable {
      * the names. It also takes {@code accuracy_min}, {@code spectralGap} or {@code "rounds until accuracy >= 0.8"},
      * for which the run is repeated up to that round unless the experiment has {@code evaluateEvery}.
      */
-    public synchronized double value(String metric) {
-        double value = valueWithoutNote(metric);
-        String sample = TargetCost.of(metric)
-                .map(target -> TestSample.words(loop.latest().mean(TestSample.SIZE), target.metric()))
-                .orElse("");
-        String limits = Stream.concat(Stream.of(sample).filter(words -> !words.isEmpty()), runner.limits(metric))
-                .collect(Collectors.joining("; "));
-        if (!limits.isEmpty() && notes.add(metric + limits))
-            UserNotes.print(metric + " is approximate: " + limits + ".");
-        return value;
-    }
-
-    synchronized double valueWithoutNote(String metric) {
-        History all = runner.historyWith(metric);
-        all.require(metric);
-        if (metric.equals(TestSample.SIZE)) return loop.latest().mean(metric);
-        Measurement full = new ExperimentMetrics(runner.setup).with(loop.latestFull(), metric);
-        return (full.values().containsKey(metric) ? full : all.last()).mean(metric);
-    }
-
-    /** The history for a chart: with metrics that are derived, such as {@code accuracy_min}, and a note on their precision. */
-    synchronized History historyWith(String... metrics) {
-        History all = runner.historyWith(metrics);
-        return MissingSeeds.with(
-                all, Stream.of(metrics).flatMap(runner::limits).distinct().collect(Collectors.joining("; ")));
-    }
-
-    /** Finds the rounds of its targets. A claim's run does so although it measures only at its end. */
-    TargetSearch findingTargets() {
-        runner.findsTargets = true;
-        return runner.targets;
+    public double value(String metric) {
+        return inside().value(metric);
     }
 
     /** Measures a metric once, now, without adding it to the history: one row per client. */
-    public synchronized Table measure(Metric metric) {
-        return ClientTable.numbered(Tables.measured(loop.measure(Arguments.required("measure", metric))), loop);
+    public Table measure(Metric metric) {
+        Arguments.required("measure", metric);
+        return read(runner -> ClientTable.numbered(Tables.measured(runner.loop.measure(metric)), runner.loop));
     }
 
     /** The current mean accuracy of the clients' models on all test examples, in [0, 1]. */
@@ -549,23 +267,19 @@ public final class Run implements AutoCloseable, Drawable {
      * not fit into Java's heap twice. {@code model(client)} gives one client's model. In a metric, read single rows of
      * a large state, as in {@code snapshot.state("own").get(client)}.
      */
-    public synchronized double[][] models() {
-        return loop.models();
+    public double[][] models() {
+        return read(runner -> runner.loop.models());
     }
 
     /** The arrays and numbers of the algorithm's state: their names, shapes and sizes. */
-    public synchronized Table state() {
-        return RunTables.state(loop);
+    public Table state() {
+        return read(runner -> RunTables.state(runner.loop));
     }
 
     /** A copy of one array of the {@link #state()}, such as {@code tracker}: usually a row for each client. */
-    public synchronized double[][] state(String name) {
+    public double[][] state(String name) {
         Arguments.required("state", name);
-        return RunTables.component(loop, name);
-    }
-
-    synchronized List<String> stateNames() {
-        return RunTables.stateNames(loop);
+        return read(runner -> RunTables.component(runner.loop, name));
     }
 
     /**
@@ -574,16 +288,9 @@ public final class Run implements AutoCloseable, Drawable {
      * <p>It has scores for at most 100 clients, and none for attackers. For that reason, {@code film} and {@code
      * trajectories} need a run without attackers.
      */
-    public synchronized Table clients() {
-        return explained(ClientTable.of(experiment.setup(), loop));
-    }
-
-    /** A table whose title says why its epsilon is infinite, if it is. */
-    private Table explained(Table table) {
-        return loop.privacy()
-                .flatMap(PrivacyLedger::why)
-                .map(why -> table.setName(table.name() + ". " + why))
-                .orElse(table);
+    public Table clients() {
+        return read(
+                runner -> inside().explained(ClientTable.of(inside().experiment.setup(), runner.loop)));
     }
 
     /**
@@ -599,19 +306,14 @@ public final class Run implements AutoCloseable, Drawable {
      * of the sender's array after the update. In an asynchronous run, the last round is one exchange between two
      * clients.
      */
-    public synchronized Table received(int client) {
-        String title = "received by client " + client + " in round " + rounds();
-        return RunTables.messages(title, runner.received("received(client)", client));
+    public Table received(int client) {
+        return read(runner -> RunTables.messages(
+                "received by client " + client + " in round " + rounds(), runner.received("received(client)", client)));
     }
 
     /** The numbers of what a client {@linkplain #received(int) received} from a sender, a row for each array. */
-    public synchronized double[][] received(int client, int sender) {
-        if (sender != Message.SERVER || runner.setup.graph().participants() == 0)
-            runner.requireClient("received(client, sender)", sender);
-        return runner.received("received(client, sender)", client).stream()
-                .filter(message -> message.sender() == sender)
-                .flatMap(message -> message.parts().stream())
-                .toArray(double[][]::new);
+    public double[][] received(int client, int sender) {
+        return view(views -> views.received(client, sender));
     }
 
     /**
@@ -621,15 +323,9 @@ public final class Run implements AutoCloseable, Drawable {
      *
      * @throws IllegalArgumentException if there is no such client
      */
-    public synchronized RoundView inspect(int client) {
-        runner.requireClient("inspect(client)", client);
-        return new RoundView(RoundCard.of(runner, runner.logged("inspect(client)"), client, false));
-    }
-
-    /** A client's card without repeating the run, which logs its rounds from now on. */
-    synchronized CardPart inspectAtOnce(int client) {
-        loop.logMessages();
-        return RoundCard.of(runner, loop.received(client).map(any -> loop), client, true);
+    public RoundView inspect(int client) {
+        inside().runner.requireClient("inspect(client)", client);
+        return new RoundView(read(runner -> RoundCard.of(runner, runner.logged("inspect(client)"), client, false)));
     }
 
     /**
@@ -647,8 +343,8 @@ public final class Run implements AutoCloseable, Drawable {
      *
      * @throws IllegalArgumentException unless a model has two parameters, as in a {@code Quadratic} with two columns
      */
-    public synchronized Chart paths() {
-        return PathsChart.of("paths()", runner).still().from(origin());
+    public Chart paths() {
+        return drawn(runner -> PathsChart.of("paths()", runner).still());
     }
 
     /**
@@ -657,8 +353,8 @@ public final class Run implements AutoCloseable, Drawable {
      *
      * @throws IllegalArgumentException unless a model has two parameters
      */
-    public synchronized Chart pathsFilm() {
-        return PathsChart.of("pathsFilm()", runner).film().from(origin());
+    public Chart pathsFilm() {
+        return drawn(runner -> PathsChart.of("pathsFilm()", runner).film());
     }
 
     /**
@@ -667,9 +363,9 @@ public final class Run implements AutoCloseable, Drawable {
      *
      * @throws IllegalArgumentException if there is no such client, or no round was done
      */
-    public synchronized CuriousClient curiousClient(int client) {
-        runner.requireClient("curiousClient(client)", client);
-        return new CuriousReceiver(runner.replay(), client);
+    public CuriousClient curiousClient(int client) {
+        inside().runner.requireClient("curiousClient(client)", client);
+        return new CuriousReceiver(read(Runner::replay), client);
     }
 
     /**
@@ -680,8 +376,8 @@ public final class Run implements AutoCloseable, Drawable {
      * @throws IllegalArgumentException if the run learns a task without data, or has no such model: with {@code
      *     LocalLayers}, or if the clients' {@code predict} differs
      */
-    public synchronized TrainedModel model() {
-        return runner.model();
+    public TrainedModel model() {
+        return read(Runner::model);
     }
 
     /**
@@ -690,8 +386,8 @@ public final class Run implements AutoCloseable, Drawable {
      *
      * @throws IllegalArgumentException if there is no such client or network, or the run learns a task without data
      */
-    public synchronized TrainedModel model(int client) {
-        return runner.model(client);
+    public TrainedModel model(int client) {
+        return read(runner -> runner.model(client));
     }
 
     /**
@@ -700,19 +396,19 @@ public final class Run implements AutoCloseable, Drawable {
      *
      * @throws IllegalArgumentException if there is no such client, or the run learns a task without data
      */
-    public synchronized TrainedModel personalModel(int client) {
-        return runner.personalModel(client);
+    public TrainedModel personalModel(int client) {
+        return read(runner -> runner.personalModel(client));
     }
 
     /** The models kept by {@code draws(burnIn, every, most)}, the oldest first, shape (draws, n, d). */
-    public synchronized double[][][] draws() {
-        return loop.draws();
+    public double[][][] draws() {
+        return read(runner -> runner.loop.draws());
     }
 
     /** Plots the main metric, accuracy if there is one, against the rounds; see {@link #chart(String, String)}. */
     @Override
-    public synchronized Chart chart() {
-        return chart(MetricTable.mainMetric(loop.history().metrics()));
+    public Chart chart() {
+        return chart(MetricTable.mainMetric(history().metrics()));
     }
 
     /** Plots the mean of a metric against the rounds, with a band for the spread over clients. */
@@ -725,56 +421,53 @@ public final class Run implements AutoCloseable, Drawable {
      * such as {@code log rounds}; or against another metric, with one dot per measured round.
      */
     public Chart chart(String metric, String axis) {
-        return Curves.of(Map.of(label(), historyWith(metric, axis)), metric, axis)
-                .from(origin());
+        return drawn(runner -> Curves.of(Map.of(inside().label(), inside().historyWith(metric, axis)), metric, axis));
     }
 
     /** Plots a metric against the rounds, with a line for each client and a dashed line for their mean. */
     public Chart trajectories(String metric) {
-        views.requireHonest("trajectories(metric)");
-        return Trajectories.of(history(), metric, experiment.topology().clients())
-                .from(origin());
+        return drawn(runner -> view(views -> views.trajectories(metric)));
     }
 
     /** Draws the graph with each client coloured by a metric. In a notebook, a button plays it round by round. */
     public Chart film(String metric) {
-        views.requireHonest("film(metric)");
-        return Film.of(history(), metric, experiment.topology().neighbors()).from(origin());
+        return drawn(runner -> view(views -> views.film(metric)));
     }
 
     /**
      * A reliability diagram on the test examples, in 10 bins: accuracy against confidence, averaged over all draws of
      * all clients. Needs an experiment with {@code draws(burnIn, every, most)}.
      */
-    public synchronized Chart reliability() {
-        return views.reliability().from(origin());
+    public Chart reliability() {
+        return drawn(runner -> view(RunViews::reliability));
     }
 
     /** Precision, recall, F1 and AUC of {@link #model()} on the test examples, per class and on average. */
-    public synchronized ClassificationReport scores() {
-        return views.report("scores()");
+    public ClassificationReport scores() {
+        return view(views -> views.report("scores()"));
     }
 
     /** The {@link #scores()} of one client's model. */
-    public synchronized ClassificationReport scores(int client) {
-        return views.report("scores(client)", client);
+    public ClassificationReport scores(int client) {
+        return view(views -> views.report("scores(client)", client));
     }
 
     /** The confusion matrix of {@link #model()} on the test examples. */
-    public synchronized Chart confusionChart() {
-        return views.confusionChart().from(origin());
+    public Chart confusionChart() {
+        return drawn(runner -> view(RunViews::confusionChart));
     }
 
     /** The confusion matrix of one client's model. */
-    public synchronized Chart confusionChart(int client) {
-        return views.confusionChart("client " + client, views.report("confusionChart(client)", client))
-                .from(origin());
+    public Chart confusionChart(int client) {
+        return drawn(runner -> view(
+                views -> views.confusionChart("client " + client, views.report("confusionChart(client)", client))));
     }
 
     /** One row per measurement: the mean over clients, and the lowest and highest values. */
     public Table table() {
-        return explained(RunTables.measurements(List.of(new RunTables.Measured("", history(), runner.setup)))
-                .removeColumns("run"));
+        return read(runner -> inside().explained(
+                        RunTables.measurements(List.of(new RunTables.Measured("", history(), runner.setup)))
+                                .removeColumns("run")));
     }
 
     /**
@@ -799,8 +492,8 @@ public final class Run implements AutoCloseable, Drawable {
      *
      * @param images the number of images, >= 1
      */
-    public synchronized Pictures pictures(int images) {
-        return views.pictures(images);
+    public Pictures pictures(int images) {
+        return view(views -> views.pictures(images));
     }
 
     /**
@@ -808,8 +501,8 @@ public final class Run implements AutoCloseable, Drawable {
      *
      * @param images the number of images, >= 1; the points are the same for both clients and in every call
      */
-    public synchronized Pictures samples(int images) {
-        return views.samples(images);
+    public Pictures samples(int images) {
+        return view(views -> views.samples(images));
     }
 
     /**
@@ -818,17 +511,8 @@ public final class Run implements AutoCloseable, Drawable {
      *
      * @param images the number of images per side, >= 1
      */
-    public synchronized Pictures latentGrid(int images) {
-        return views.latentGrid(images);
-    }
-
-    private Supplier<String> origin() {
-        return Origin.text(Run.class, List.of(part("")), null);
-    }
-
-    synchronized Origin.Part part(String name) {
-        return new Origin.Part(
-                name, rounds(), runner.data, runner.finalNumbers(), experiment, lineage(), runner.code());
+    public Pictures latentGrid(int images) {
+        return view(views -> views.latentGrid(images));
     }
 
     /**
@@ -841,11 +525,11 @@ public final class Run implements AutoCloseable, Drawable {
      * MXNet draws other initial weights from the same seed, so its pictures are reported as different.
      */
     public static Run from(Path picture) {
-        Origin origin = Origin.from(Run.class, picture);
+        Origin origin = Origin.from(Origin.OF_RUNS, picture);
         Origin.Part stored = origin.runs().get(0);
-        Run again = atLastFork(stored).announced();
+        Run again = of(LiveRun.atLastFork(stored).announced());
         again.run(stored.rounds() - again.rounds());
-        origin.compare(List.of(again.part("")));
+        origin.compare(List.of(again.inside().part("")));
         return again;
     }
 
@@ -855,21 +539,21 @@ public final class Run implements AutoCloseable, Drawable {
     }
 
     /** The number of rounds done. */
-    public synchronized int rounds() {
-        return loop.round();
+    public int rounds() {
+        return inside().rounds();
     }
 
     /** The experiment; of a forked run, that after the last fork. */
     public Experiment experiment() {
-        return experiment;
+        return new Experiment(inside().experiment);
     }
 
     /**
      * Saves the run for {@link #resume}; the file is written completely or not at all. A resumed run does not write to
      * it again, unless it is the file of {@code checkpointEvery(rounds, path)}.
      */
-    public synchronized Run save(Path path) {
-        RunFile.save(runner, Arguments.required("save", path));
+    public Run save(Path path) {
+        inside().save(Arguments.required("save", path));
         return this;
     }
 
@@ -883,7 +567,7 @@ public final class Run implements AutoCloseable, Drawable {
      * {@code checkpointEvery(rounds, path)}, the run goes on saving to it, even if it was moved.
      */
     public static Run resume(Path saved) {
-        return resume(null, saved);
+        return of(LiveRun.resume(null, Arguments.required("resume", saved)));
     }
 
     /** As {@link #resume(Path)}, by the file's name: {@code resume("ring.run")}. */
@@ -891,23 +575,15 @@ public final class Run implements AutoCloseable, Drawable {
         return resume(FileNames.path("resume(saved)", saved));
     }
 
-    /** @param typed the experiment, if it uses classes defined in a notebook; else null */
-    static Run resume(Experiment typed, Path saved) {
-        Runner runner = RunFile.resume(typed == null ? null : typed.setup(), Arguments.required("resume", saved));
-        return typed == null ? new Run(runner) : new Run(typed.withSetup(runner.setup), runner);
-    }
-
     /** Frees the native memory of the run now, instead of when it is garbage collected. */
     @Override
-    public synchronized void close() {
-        FAILED.compareAndSet(this, null);
-        runner.close();
+    public void close() {
+        inside().close();
     }
 
     /** The experiment and the number of rounds done; for a forked run, the calls that make it. */
     @Override
     public String toString() {
-        if (!lineage().isEmpty()) return FileLabels.withFolders(() -> lineage().code(experiment, rounds()));
-        return experiment + " after " + rounds() + (rounds() == 1 ? " round" : " rounds");
+        return inside().toString();
     }
 }

@@ -11,6 +11,7 @@ import grapevine.data.Points2d;
 import grapevine.fixtures.NotebookCells;
 import grapevine.graph.GraphSequence;
 import grapevine.graph.Topology;
+import grapevine.lab.clusters.JobFile;
 import grapevine.metrics.PersonalAccuracy;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -169,7 +170,7 @@ class AbsentClientsCostTest {
                     "published sweep",
                     () -> assertEquals(1, two.reuse(published).run(1).computed()));
             step("job file", () -> two.on(Cluster.file(jobs)).run(1));
-            step("job", () -> new JobFile(jobs).run(0));
+            step("job", () -> JobFile.work(jobs, 0, Cluster::answer));
             step(
                     "answers",
                     () -> assertEquals(1, two.on(Cluster.file(jobs)).run(1).done()));

@@ -21,6 +21,7 @@ import grapevine.inference.TrainedModel;
 import grapevine.inference.models.ExampleTable;
 import grapevine.inference.models.ModelCard;
 import grapevine.lab.setup.Choice;
+import grapevine.lab.setup.FromData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +73,9 @@ class CardsTest {
     @Test
     void aCardNeverLoadsASource() {
         Counted source = new Counted(new AtomicInteger());
-        Experiment unloaded = SMALL.with("data", source),
+        Experiment
+                unloaded =
+                        new Experiment(Insides.of(SMALL).choose(FromData::data).to(source)),
                 loaded = SMALL.data(source).shards(2);
         int loads = source.loads().get();
         assertHas(card(unloaded).text(), "not in memory");

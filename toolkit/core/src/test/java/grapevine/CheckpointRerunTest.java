@@ -22,7 +22,7 @@ import grapevine.fixtures.TestSize;
 import grapevine.graph.ModestProtocol;
 import grapevine.lab.code.Text;
 import grapevine.lab.formats.Corrections;
-import grapevine.lab.store.SavedRuns;
+import grapevine.lab.store.RunResult;
 import grapevine.privacy.DpSgd;
 import grapevine.tasks.Quadratic;
 import grapevine.training.EarlyStopping;
@@ -81,13 +81,13 @@ class CheckpointRerunTest {
                                 row.messages(),
                                 row.bytes(),
                                 row.time(),
-                                SavedRuns.GSON.toJson(new TreeMap<>(row.values()))))
+                                RunResult.GSON.toJson(new TreeMap<>(row.values()))))
                         .toList();
     }
 
     private static void assertGoesOn(int skipped, Run expected, Run actual) {
         assertEquals(numbers(expected), numbers(actual));
-        assertEquals(skipped, actual.skipped());
+        assertEquals(skipped, Insides.of(actual).skipped());
     }
 
     private static void assertSays(String words, Runnable action) {
@@ -103,7 +103,7 @@ class CheckpointRerunTest {
                 warningsOf(() -> assertGoesOn(30, RING.run(60), saving(RING).run(60))));
         Run finished = RING.checkpointEvery(4, file()).run(60);
         assertGoesOn(60, RING.run(60), finished);
-        assertEquals(0, finished.gradients());
+        assertEquals(0, Insides.of(finished).simulation().gradients());
         assertFalse(Files.exists(kept("")));
     }
 
@@ -141,7 +141,9 @@ class CheckpointRerunTest {
             Run run = saving(RING).run(50);
             for (int call = 0; call < 6; call++) run.run(10);
             assertEquals(numbers(RING.run(110)), numbers(run));
-            assertEquals(again == 0 ? RING.run(110).gradients() : 0, run.gradients());
+            assertEquals(
+                    again == 0 ? Insides.of(RING.run(110)).simulation().gradients() : 0,
+                    Insides.of(run).simulation().gradients());
         }
     }
 
@@ -152,7 +154,9 @@ class CheckpointRerunTest {
             Run run = RING.checkpointEvery(1, file()).run(0);
             for (int call = 0; call < 102; call++) run.run(1);
             run.run(20).run(1);
-            assertEquals(RING.run(again == 0 ? 123 : 3).gradients(), run.gradients());
+            assertEquals(
+                    Insides.of(RING.run(again == 0 ? 123 : 3)).simulation().gradients(),
+                    Insides.of(run).simulation().gradients());
             assertEquals(100, copies());
         }
     }
@@ -183,7 +187,7 @@ class CheckpointRerunTest {
         assertSays("held 10 rounds of another experiment", () -> saving(RING.seed(1))
                 .run(50));
         assertSays("held 50 rounds of another experiment", () -> first.run(10));
-        assertEquals(50, saving(RING.seed(1)).run(50).skipped());
+        assertEquals(50, Insides.of(saving(RING.seed(1)).run(50)).skipped());
     }
 
     @Test
@@ -352,7 +356,7 @@ class CheckpointRerunTest {
                         UnaryOperator<Run> call = call(expected, random, story);
                         assertEquals(numbers(call.apply(expected)), numbers(call.apply(actual)), story.toString());
                         assertEquals(numbers(expected), numbers(actual), story.toString());
-                        skipped += actual.skipped();
+                        skipped += Insides.of(actual).skipped();
                     }
                 }
             assertTrue(skipped > 0, story.toString());

@@ -12,6 +12,7 @@ import grapevine.Judgement.Role;
 import grapevine.algorithms.LocalOnly;
 import grapevine.data.Csv;
 import grapevine.data.Digits;
+import grapevine.lab.clusters.JobFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +72,9 @@ class ClaimElsewhereTest {
     @Tag("slow")
     void aClusterGivesTheSameJudgementAndGetsAllReadyRunsAtOnce() {
         Backwards cluster = new Backwards();
-        assertEquals(claim(RING).run().data, claim(RING).on(cluster).run().data);
+        assertEquals(
+                Insides.of(claim(RING).run()).data,
+                Insides.of(claim(RING).on(cluster).run()).data);
         assertEquals(3 * 2 * 2 + 1, cluster.waves.get(0)); // contenders, rates, seeds; the floor's first seed
         assertEquals(3 * 2 + 1, cluster.waves.get(cluster.waves.size() - 1));
         assertEquals(
@@ -87,9 +90,9 @@ class ClaimElsewhereTest {
                     "the claim has " + 4 * wave
                             + " runs, and waits for 4 more on the cluster; run it again when they are done",
                     assertThrows(IllegalStateException.class, there::run).getMessage());
-            for (int n = 0; n < 4; n++) assertNull(new JobFile(jobs).run(n));
+            for (int n = 0; n < 4; n++) assertNull(JobFile.work(jobs, n, Cluster::answer));
         }
-        assertEquals(here.run().data, there.run().data);
+        assertEquals(Insides.of(here.run()).data, Insides.of(there.run()).data);
     }
 
     @Test
@@ -116,7 +119,7 @@ class ClaimElsewhereTest {
         byte[] published = Files.readAllBytes(file);
         Backwards cluster = new Backwards();
         Claim again = claim(RING).reuse(file).on(cluster);
-        assertEquals(first.data, again.run().data);
+        assertEquals(Insides.of(first).data, Insides.of(again.run()).data);
         assertEquals(List.of(), cluster.waves);
         Judgement more = again.seeds(1, 2, 3).run();
         assertEquals(List.of(4), cluster.waves);

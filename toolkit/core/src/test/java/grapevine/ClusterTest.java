@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import grapevine.core.Metric;
 import grapevine.data.Csv;
 import grapevine.fixtures.NotebookCells;
+import grapevine.lab.clusters.JobFile;
 import grapevine.lab.store.Parcel;
 import grapevine.tasks.Quadratic;
 import java.io.IOException;
@@ -152,12 +153,12 @@ public class ClusterTest {
         assertEquals(0, results.done());
         // "SGD" and "wild" differ only in their rates, so they share the jobs that try rates.
         refused("job needs N in 0 .. 7, got 8", () -> {
-            new JobFile(file).run(8);
+            JobFile.work(file, 8, Cluster::answer);
             return null;
         });
         while (results.done() < results.size()) {
             int jobs = Parcel.unpack(Files.readAllBytes(file)).length;
-            for (int n = 0; n < jobs; n++) new JobFile(file).run(n);
+            for (int n = 0; n < jobs; n++) JobFile.work(file, n, Cluster::answer);
             results = sweep.on(Cluster.file(file)).run(5); // as in another session
         }
         assertSame(sweep.run(5), results);
@@ -173,7 +174,7 @@ public class ClusterTest {
                 .on(Cluster.file(file));
         sweep.run(1);
         Files.writeString(data, rows.replace("1", "7.5"));
-        new JobFile(file).run(0);
+        JobFile.work(file, 0, Cluster::answer);
         Files.writeString(data, rows);
         String failure = sweep.run(1).failures().getString(0, 0);
         assertTrue(

@@ -85,7 +85,7 @@ class CommonRowMetricsTest {
     @CsvSource({"30, 2, true", "30, 23, false", "22, 21, true", "3, 2, false"})
     void theMeanAndTheDistancesAreThoseOfAllRows(int clients, int participants, boolean heads) {
         try (Run run = served(clients, participants, heads).run(clients > 3 ? 2 : 8)) {
-            var loop = run.simulation();
+            var loop = Insides.of(run).simulation();
             assertTrue(loop.<Boolean>read(now -> SparseRows.of(now.models()).isPresent()));
             double[][] X = run.models(), shared = loop.models(Snapshot::sharedModels);
             double[] squares = squares(X);
@@ -104,7 +104,7 @@ class CommonRowMetricsTest {
     @Test
     void thePersonalAccuraciesAreThoseOfAllRows() {
         try (Run run = served(12, 3, true).run(2)) {
-            double[][] scores = run.simulation().read(now -> {
+            double[][] scores = Insides.of(run).simulation().read(now -> {
                 double[] once = new PersonalAccuracy().measure(now).get("personalAccuracy");
                 now.personal().sum();
                 assertTrue(SparseRows.of(now.personal()).isEmpty());

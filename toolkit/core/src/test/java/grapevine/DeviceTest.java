@@ -49,7 +49,7 @@ class DeviceTest {
     void aRunOnTheHeapSaysThatItIsNotOnTheChosenGpu() {
         System.setProperty("grapevine.device", "gpu:999");
         try (Run run = Experiment.ring(3).consensusOnly().engine("Java").run(1)) {
-            assertTrue(run.note(run.history()).endsWith(" · cpu"));
+            assertTrue(Insides.of(run).progress.note(run.history()).endsWith(" · cpu"));
         }
     }
 

@@ -226,7 +226,8 @@ class EvaluateOnTest {
             assertEquals(0, again.computed());
             assertArrayEquals(full.values("sgd", "loss"), again.values("sgd", "loss"));
             assertEquals(
-                    full.all().get(0).tuning.scores(), again.all().get(0).tuning.scores());
+                    Insides.of(full).pivot.cells().get(0).tuning.scores(),
+                    Insides.of(again).pivot.cells().get(0).tuning.scores());
             assertEquals(full.latex(), again.latex());
             assertEquals(again.average("sgd").rows().size() > 1, says(again.chart(), NOTE));
             assertFalse(says(again.plot("algorithm", "accuracy").chart(), NOTE));

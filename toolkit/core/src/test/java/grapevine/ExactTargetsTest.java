@@ -15,7 +15,8 @@ import grapevine.charts.figure.StrictJson;
 import grapevine.core.Measurement;
 import grapevine.core.Metric;
 import grapevine.core.measures.TargetCost;
-import grapevine.lab.store.SavedRuns;
+import grapevine.lab.store.RunResult;
+import grapevine.lab.trials.Job;
 import grapevine.tasks.Quadratic;
 import grapevine.teaching.Check;
 import grapevine.training.EarlyStopping;
@@ -92,7 +93,8 @@ class ExactTargetsTest {
         assertEquals(7, saving.until(new MetricBelow("error", 1e-4)).rounds());
         assertEquals(14, saving.until(new MetricBelow("error", 1e-8)).rounds());
         Run further = saving.until(new MetricBelow("error", 1e-10));
-        assertEquals(List.of(17, 12), List.of(further.rounds(), further.skipped()));
+        assertEquals(
+                List.of(17, 12), List.of(further.rounds(), Insides.of(further).skipped()));
         assertEquals(11, saving.until(new MetricBelow("error", 3e-7)).rounds());
     }
 
@@ -124,8 +126,11 @@ class ExactTargetsTest {
 
     @Test
     void aJobWatchesItsTargetsOnAnotherMachine() {
-        Job job = new Job("", HALVING, "", 20, Job.UNLIMITED, () -> null, List.of(TARGET), false);
-        assertEquals(7, SavedRuns.Whole.parse(Job.answer(job.bytes())).between().size());
+        Job job = new Job("", HALVING.setup(), "", 20, Job.UNLIMITED)
+                .with(Job::targets)
+                .to(List.of(TARGET));
+        assertEquals(
+                7, RunResult.parse(Cluster.answer(Insides.bytes(job))).between().size());
     }
 
     @Test

@@ -135,7 +135,7 @@ class FilesForOthersTest {
     }
 
     /** Writes each kind of file for others into {@link #out}. */
-    private void share(Experiment experiment) {
+    private void share(Experiment experiment) throws IOException {
         Run run = experiment.tensorBoard(out.resolve("logs")).run(2);
         for (String ending : List.of("svg", "png", "pdf", "json", "html"))
             run.chart().save(out.resolve("run." + ending));
@@ -143,6 +143,7 @@ class FilesForOthersTest {
         Experiment.compare(experiment, experiment.batch(4)).run(1).chart().save(out.resolve("comparison.svg"));
         Results results = Sweep.of(experiment).seeds(1, 2).run(1);
         results.publishCurves(out.resolve("published.csv"));
+        Files.writeString(out.resolve("checklist.md"), results.checklist());
         results.plot("round", "consensusDistance").chart().save(out.resolve("sweep.svg"));
         Contender one = Contender.of("one", experiment, 1);
         Judgement judgement = Claim.that("it agrees")
@@ -241,6 +242,17 @@ class FilesForOthersTest {
     void aFigureRepeatsItsRunBesideItsFiles(String kind) {
         Run run = experiment(kind).run(2).fork(e -> e.learningRate(0.01)).run(2);
         run.chart().save(inputs.resolve("run.svg"));
+        assertArrayEquals(run.models(), Run.from(inputs.resolve("run.svg")).models());
+    }
+
+    @Test
+    void aFigureRepeatsAForkWithOtherNoise() {
+        Run run = experiment("rows private")
+                .run(2)
+                .fork(e -> e.trainWith(new DpSgd(1, 30)))
+                .run(2);
+        run.chart().save(inputs.resolve("run.svg"));
+
         assertArrayEquals(run.models(), Run.from(inputs.resolve("run.svg")).models());
     }
 

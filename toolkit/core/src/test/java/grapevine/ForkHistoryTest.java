@@ -30,7 +30,7 @@ class ForkHistoryTest {
 
     private static List<String> notes(Run run, UnaryOperator<Experiment> change) {
         List<String> notes = new ArrayList<>();
-        run.fork(change, notes::add, warning -> {}).close();
+        Insides.fork(run, change, notes::add, warning -> {}).close();
         return notes;
     }
 

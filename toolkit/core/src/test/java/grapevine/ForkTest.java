@@ -33,6 +33,7 @@ import grapevine.graph.ModestProtocol;
 import grapevine.graph.RandomEdges;
 import grapevine.graph.Topology;
 import grapevine.lab.code.Text;
+import grapevine.lab.runs.LiveRun;
 import grapevine.metrics.TrainingLoss;
 import grapevine.schedules.CosineDecay;
 import grapevine.tasks.Agreement;
@@ -272,7 +273,7 @@ class ForkTest {
             Run run = randomForks(random).save(folder.resolve("fork.run"));
             Run resumed = Run.resume(folder.resolve("fork.run")), copy = run.fork(e -> e);
             assertEquals(run.toString(), resumed.toString());
-            Run repeated = Run.atLastFork(resumed.part(""));
+            Run repeated = Run.of(LiveRun.atLastFork(Insides.of(resumed).part("")));
             repeated.run(run.rounds() - repeated.rounds());
             run.run(6);
             for (Run other : List.of(resumed, copy, repeated)) assertSameRun(run, other.run(6));
@@ -304,7 +305,7 @@ class ForkTest {
                         .channel(c -> c.compress(null).drop(0.1)))
                 .run(3));
         while (runs.size() < 12) runs.add(randomForks(random));
-        runs.removeIf(run -> run.lineage().isEmpty());
+        runs.removeIf(run -> Insides.of(run).runner.lineage.isEmpty());
         StringBuilder cell = new StringBuilder("{");
         for (int k = 0; k < runs.size(); k++)
             cell.append(runs.get(k) + ".save(Path.of(" + Text.of(folder + "/" + k) + "));");
@@ -331,7 +332,9 @@ class ForkTest {
         Run run = own.run(2).fork(e -> e.learningRate(2).metric(new TrainingLoss()));
         run.save(folder.resolve("a.run"));
         Run resumed = run.experiment().resume(folder.resolve("a.run"));
-        assertEquals(own.setup(), resumed.lineage().forks().get(0).before().get());
+        assertEquals(
+                own.setup(),
+                Insides.of(resumed).runner.lineage.forks().get(0).before().get());
     }
 
     private static List<JsonObject> traces(Chart chart) {

@@ -30,7 +30,7 @@ class GradientCountTest {
 
     private static long gradients(Experiment experiment) {
         try (Run run = experiment.run(3)) {
-            return run.gradients();
+            return Insides.of(run).simulation().gradients();
         }
     }
 
@@ -71,8 +71,9 @@ class GradientCountTest {
             assertEquals(
                     unit.equals("bytes"), // other units keep their keys
                     key.name()
-                            .equals(contender
-                                    .key(Double.NaN, 1, false, "loss " + unit)
+                            .equals(Insides.of(Claim.that("").lowest("loss").budget(unit))
+                                    .job(Insides.of(contender), Double.NaN, 1, false)
+                                    .key()
                                     .name()));
         }
     }

@@ -186,9 +186,8 @@ class HouseTest {
                 .resideInAPackage(migration)
                 .should()
                 .onlyHaveDependentClassesThat(JavaClass.Predicates.resideInAnyPackage(
-                                migration, "grapevine.lab.store", "grapevine.lab.clusters")
-                        .or(HasName.Predicates.nameMatching(
-                                "grapevine\\.(RunFile|Origin|Job|JobFile|PeerSetups)(\\$.*)?")))
+                                migration, "grapevine.lab.store", "grapevine.lab.clusters", "grapevine.lab.pictures")
+                        .or(HasName.Predicates.nameMatching(".*\\.(RunFile|SentJobs|PeerSetups)(\\$.*)?")))
                 .check(HOUSE);
     }
 
@@ -199,13 +198,13 @@ class HouseTest {
 
     /** An experiment makes runs, comparisons and playgrounds, and these give experiments and runs back. */
     @Test
-    void noCycleInTheRootPackageHasMoreThanEightClasses() {
+    void noCycleInTheRootPackageHasMoreThanFiveClasses() {
         Graph<String, DefaultEdge> uses = new DefaultDirectedGraph<>(DefaultEdge.class);
         for (JavaClass type : HOUSE.getPackage("grapevine").getClasses())
             for (Dependency used : type.getDirectDependenciesFromSelf())
                 Graphs.addEdgeWithVertices(uses, outermost(type), outermost(used.getTargetClass()));
         for (Set<String> cycle : new KosarajuStrongConnectivityInspector<>(uses).stronglyConnectedSets())
-            assertTrue(cycle.size() <= 8, cycle.toString());
+            assertTrue(cycle.size() <= 5, cycle.toString());
     }
 
     private static String outermost(JavaClass type) {
@@ -217,7 +216,8 @@ class HouseTest {
         for (JavaClass type : HOUSE)
             for (Dependency use : type.getDirectDependenciesToSelf()) {
                 String[] owner = type.getPackageName().split("\\.internal\\b", -1);
-                assertTrue(owner.length == 1 || use.getOriginClass().getName().startsWith(owner[0] + "."), use.toString());
+                assertTrue(
+                        owner.length == 1 || use.getOriginClass().getName().startsWith(owner[0] + "."), use.toString());
             }
     }
 
@@ -225,7 +225,8 @@ class HouseTest {
     void aPackageIsImportedByCellsOrHiddenFromTab() throws IOException {
         List<String> imported = importedByCells(),
                 hidden = Files.readAllLines(Path.of("src/main/resources/META-INF/grapevine/hidden.txt"));
-        for (String room : HOUSE.stream().map(JavaClass::getPackageName).distinct().toList())
+        for (String room :
+                HOUSE.stream().map(JavaClass::getPackageName).distinct().toList())
             assertNotEquals(
                     imported.contains(room) || room.equals("grapevine.teaching"),
                     room.contains(".internal") || hidden.stream().anyMatch(name -> (room + ".").startsWith(name + ".")),
@@ -409,13 +410,27 @@ class HouseTest {
     }
 
     @Test
-    void nobodyKnowsTheFrontDoor() {
+    void theFrontDoorHoldsOnlyWhatUsersType() {
+        classes()
+                .that()
+                .resideInAPackage("grapevine")
+                .and()
+                .areTopLevelClasses()
+                .and()
+                .doNotHaveSimpleName("package-info")
+                .should()
+                .bePublic()
+                .check(HOUSE);
+    }
+
+    @Test
+    void onlyProgramsKnowTheFrontDoor() {
         classes()
                 .that()
                 .resideInAPackage("grapevine")
                 .should()
                 .onlyHaveDependentClassesThat()
-                .resideInAPackage("grapevine")
+                .resideInAnyPackage("grapevine", "grapevine.commands")
                 .check(HOUSE);
     }
 
@@ -439,7 +454,11 @@ class HouseTest {
         noClasses()
                 .that()
                 .resideOutsideOfPackages(
-                        "grapevine", "grapevine.lab.setup", "grapevine.tasks..", "grapevine.inference..")
+                        "grapevine",
+                        "grapevine.lab.setup",
+                        "grapevine.lab.peers",
+                        "grapevine.tasks..",
+                        "grapevine.inference..")
                 .and() // these only hand an algorithm's supplier of blocks to the task
                 .haveNameNotMatching(".*\\.(Party|RoundParty|TaskNetworks)")
                 .should()

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.Gson;
 import grapevine.core.Schedule;
+import grapevine.lab.clusters.JobFile;
 import grapevine.tasks.Quadratic;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -121,9 +122,9 @@ class JobFileTest {
         Sweep sweep =
                 BOWL.algorithm("SGD", e -> e.schedule(new FailsWith(fault))).seeds(0);
         run(sweep);
-        new JobFile(file()).run(0);
+        JobFile.work(file(), 0, Cluster::answer);
         Files.createFile(fault);
-        assertTrue(new JobFile(file()).run(0).text().contains("out of order"));
+        assertTrue(JobFile.work(file(), 0, Cluster::answer).text().contains("out of order"));
         Files.delete(fault);
         assertEquals(sweep.run(3).mean("SGD", "error"), run(sweep).mean("SGD", "error"));
     }
@@ -138,10 +139,10 @@ class JobFileTest {
         String error = assertThrows(IllegalStateException.class, waiting::chart).getMessage();
         assertTrue(error.endsWith("they wait for the cluster, and run() takes its answers"), error);
 
-        new JobFile(file()).run(1);
+        JobFile.work(file(), 1, Cluster::answer);
         run(sweep.seeds(0, 1, 2, 3, 4));
         assertTrue(printed.contains("sbatch --array=0,2-4 "), printed);
-        for (int n : new int[] {0, 2, 3, 4}) new JobFile(file()).run(n);
+        for (int n : new int[] {0, 2, 3, 4}) JobFile.work(file(), n, Cluster::answer);
         assertEquals(5, run(sweep.seeds(0, 1, 2, 3, 4)).done());
     }
 }

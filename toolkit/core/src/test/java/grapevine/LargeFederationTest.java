@@ -44,7 +44,8 @@ class LargeFederationTest {
                 Run fork = run.fork(e -> e.algorithm(new FedAvg(0.1))).run(1)) {
             assertTrue(Files.size(file) < 1_000_000, Files.size(file) + " bytes");
             assertArrayEquals(
-                    run.run(1).simulation().meanModel(), resumed.simulation().meanModel());
+                    Insides.of(run.run(1)).simulation().meanModel(),
+                    Insides.of(resumed).simulation().meanModel());
             assertEquals(CLIENTS, fork.clients().rowCount());
         }
     }

@@ -26,7 +26,8 @@ import grapevine.graph.GraphSequence;
 import grapevine.graph.Modest;
 import grapevine.graph.ModestProtocol;
 import grapevine.graph.Topology;
-import grapevine.lab.store.SavedRuns;
+import grapevine.lab.store.RunResult;
+import grapevine.lab.trials.Job;
 import grapevine.tasks.Agreement;
 import grapevine.tasks.GaussianMean;
 import java.io.IOException;
@@ -358,13 +359,13 @@ class MeasuredNetworksTest {
         Experiment experiment = measured("c", "a", "b");
         assertEquals(
                 last(experiment.run(4)).time(),
-                SavedRuns.Whole.parse(Job.answer(job(experiment).bytes()))
+                RunResult.parse(Cluster.answer(Insides.bytes(job(experiment))))
                         .history()
                         .last()
                         .time());
         assertEquals(
                 job(experiment).key().name(), job(measured("c", "a", "b")).key().name());
-        assertArrayEquals(job(experiment).bytes(), job(measured("c", "a", "b")).bytes());
+        assertArrayEquals(Insides.bytes(job(experiment)), Insides.bytes(job(measured("c", "a", "b"))));
         assertNotEquals(
                 job(experiment).key().name(), job(measured("a", "b", "c")).key().name());
         assertNotEquals(
@@ -373,7 +374,7 @@ class MeasuredNetworksTest {
     }
 
     private static Job job(Experiment experiment) {
-        return new Job("", experiment, "", 4, Job.UNLIMITED);
+        return new Job("", experiment.setup(), "", 4, Job.UNLIMITED);
     }
 
     @Test

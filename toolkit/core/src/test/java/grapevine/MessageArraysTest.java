@@ -238,7 +238,7 @@ class MessageArraysTest {
     }
 
     private static int arrays(Run run) {
-        return run.simulation().state(parts -> ((NDArray) parts.get("models"))
+        return Insides.of(run).simulation().state(parts -> ((NDArray) parts.get("models"))
                 .getManager()
                 .getParentManager()
                 .getManagedArrays()
@@ -262,7 +262,8 @@ class MessageArraysTest {
     }
 
     private static Run fork(Run run, UnaryOperator<Experiment> network) {
-        return run.fork(
+        return Insides.fork(
+                run,
                 e -> network.apply(
                         e.channel(new Channel()).availability(a -> a.churn(0)).withoutAttack()),
                 note -> {},

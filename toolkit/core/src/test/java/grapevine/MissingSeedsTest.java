@@ -16,6 +16,7 @@ import grapevine.core.NotFinite;
 import grapevine.core.Snapshot;
 import grapevine.fixtures.PrintedChart;
 import grapevine.fixtures.StandardError;
+import grapevine.lab.pictures.Origin;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -265,11 +266,11 @@ class MissingSeedsTest {
 
     @Test
     void aPicturesFinalNumbersSayHowManySeedsTheyAverage() {
-        List<Cell> cells = three().run(3).all();
-        assertEquals(2, cells.get(1).part().last().get("seeds averaged out of 6"));
+        List<Origin.Part> cells = Insides.of(three().run(3)).trials.parts();
+        assertEquals(2, cells.get(1).last().get("seeds averaged out of 6"));
         assertEquals(
                 List.of("error"),
-                cells.get(2).part().last().keySet().stream()
+                cells.get(2).last().keySet().stream()
                         .filter(name -> name.equals("error") || name.startsWith("seeds"))
                         .toList());
     }

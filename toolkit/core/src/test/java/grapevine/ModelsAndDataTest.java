@@ -262,7 +262,7 @@ class ModelsAndDataTest {
                             worst,
                             sorted[0]),
                     run.pictures(4).toString());
-            Segmentation task = (Segmentation) run.simulation().task();
+            Segmentation task = (Segmentation) Insides.of(run).simulation().task();
             Samples test = task.data().test();
             float[] masks = new float[test.masks().length];
             for (int k = 0; k < masks.length; k++) masks[k] = test.masks()[k];

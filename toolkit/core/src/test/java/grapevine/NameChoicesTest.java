@@ -11,6 +11,7 @@ import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.data.Digits;
 import grapevine.data.Sources;
+import grapevine.lab.notebook.NameChoices;
 import grapevine.metrics.ClassificationReport;
 import grapevine.tasks.Models;
 import grapevine.tasks.Quadratic;
@@ -105,8 +106,10 @@ class NameChoicesTest {
                     offered(null, Measurement.class, "on", 0, 1),
                     () -> run.history().last().on("none"));
         }
-        assertLists(offered(null, Claim.class, "budget", 0, 1), () -> Contender.of("a", SMALL, 1)
-                .requireUnit("none"));
+        assertLists(offered(null, Claim.class, "budget", 0, 1), () -> Claim.that("")
+                .system(Contender.of("a", SMALL, 1))
+                .budget("none")
+                .run());
     }
 
     @Test

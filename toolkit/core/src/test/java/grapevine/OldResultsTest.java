@@ -12,6 +12,7 @@ import grapevine.algorithms.ParallelSgd;
 import grapevine.algorithms.Scaffold;
 import grapevine.data.Digits;
 import grapevine.graph.Topology;
+import grapevine.lab.claims.Evidence;
 import grapevine.lab.formats.Corrections;
 import grapevine.lab.formats.VerifiedResults;
 import grapevine.lab.store.PublishedRuns;
@@ -117,7 +118,7 @@ class OldResultsTest {
         Judgement old = Judgement.from(file(FOURTH_RELEASE, "judgement.json")).save(copy);
         assertNoted(copy, "run the claim", () -> Judgement.from(copy));
         var run = new PublishedRuns.Entry("", "", "", Corrections.REVISION, 0, List.of(), null, null, "");
-        new Judgement(old.data, List.of(run)).save(copy);
+        new Judgement(new Evidence(Insides.of(old).data, List.of(run))).save(copy);
         assertEquals(List.of(), notes(() -> Judgement.from(copy)));
     }
 

@@ -106,7 +106,8 @@ class OwnDataTest {
         Path file = folder.resolve("served.run");
         try (Run run = served.run(2).save(file);
                 Run resumed = served.resume(file)) {
-            double[] sent = run.simulation().measure(new ClientTraffic()).get("messagesSent");
+            double[] sent =
+                    Insides.of(run).simulation().measure(new ClientTraffic()).get("messagesSent");
             double expected =
                     IntStream.range(0, 8).filter(i -> sent[i] > 0).average().orElseThrow();
             assertEquals(10 * expected, meanOfTheMeanModel(run), 1e-3);

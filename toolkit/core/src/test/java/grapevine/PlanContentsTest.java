@@ -22,6 +22,7 @@ import grapevine.data.Window;
 import grapevine.data.tables.loading.ReaderRules;
 import grapevine.inference.TrainedModel;
 import grapevine.lab.peers.PeerSetup;
+import grapevine.lab.peers.PeerSetups;
 import grapevine.simulation.PeerSimulation;
 import grapevine.tasks.Experts;
 import java.io.IOException;

@@ -28,6 +28,7 @@ import grapevine.fixtures.NotebookCells;
 import grapevine.fixtures.TestSize;
 import grapevine.graph.Topology;
 import grapevine.lab.playground.PlaySession;
+import grapevine.lab.runs.LiveRun;
 import grapevine.tasks.Agreement;
 import grapevine.tasks.Quadratic;
 import java.io.IOException;
@@ -174,7 +175,7 @@ public class PlaygroundTest {
 
     /** As the controls do it: refusals and divergences are messages. */
     private static void click(Playground playground, Random random) {
-        PlaySession<Run> session = playground.session();
+        PlaySession session = playground.session();
         for (int click = 0; click < 14; click++) {
             Setting setting =
                     session.settings().get(random.nextInt(session.settings().size()));
@@ -335,7 +336,7 @@ public class PlaygroundTest {
         }
     }
 
-    private static int arrays(Run run) {
+    private static int arrays(LiveRun run) {
         return run.simulation().state(parts -> ((NDArray) parts.get("models"))
                 .getManager()
                 .getParentManager()
@@ -351,8 +352,10 @@ public class PlaygroundTest {
             for (int k = 0; k < 5; k++) frame(playground.step(1));
             assertEquals(before, arrays(playground.session().run()));
             for (String graph : List.of("star", "tree", "complete", "ring")) {
-                runs.add(playground.choose("graph", "exponential").session().run());
-                runs.add(playground.choose("graph", graph).step(1).session().run());
+                runs.add(Run.of(
+                        playground.choose("graph", "exponential").session().run()));
+                runs.add(Run.of(
+                        playground.choose("graph", graph).step(1).session().run()));
             }
             assertEquals(2, runs.stream().filter(PlaygroundTest::isOpen).count(), "this one, and that before it");
         }

@@ -10,6 +10,7 @@ import grapevine.channel.LinkMatrix;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
 import grapevine.lab.setup.DataFiles;
+import grapevine.lab.setup.ExperimentText;
 import grapevine.lab.store.RunIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -89,7 +90,7 @@ class PrintedPathsTest {
                 .fork(e -> e.availability(a -> a.trace(AvailabilityTrace.read(trace))))
                 .run(1);
         assertHas("AvailabilityTrace.read(" + literal(trace) + ")", fork);
-        assertFalse(fork.lineage().json().toString().contains("secret"));
+        assertFalse(Insides.of(fork).runner.lineage.json().toString().contains("secret"));
         fork.save(folder.resolve("fork.run"));
         for (Run run : List.of(
                 fork,

@@ -4,6 +4,7 @@ import ai.djl.ndarray.NDList;
 import grapevine.core.Task;
 import grapevine.data.Source;
 import grapevine.lab.peers.PeerSetup;
+import grapevine.lab.peers.PeerSetups;
 import grapevine.privacy.DpSgd;
 import grapevine.simulation.PeerSimulation;
 import grapevine.simulation.state.RealPeer;

@@ -21,6 +21,7 @@ import grapevine.core.Verdict;
 import grapevine.data.Csv;
 import grapevine.fixtures.TestSize;
 import grapevine.lab.report.RunPlan;
+import grapevine.lab.sweeps.SweepEstimate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -305,7 +306,8 @@ class ReproductionTest {
     @Test
     void anEstimateCountsTheRunsThatAreLeftAndDoesNone() throws IOException {
         Path file = root.resolve("plan.jsonl");
-        Results results = new SweepEstimate().add(new RunPlan(file), "table-1", sweep, 1_000_000);
+        Results results =
+                new Results(new SweepEstimate().add(new RunPlan(file), "table-1", Insides.of(sweep), 1_000_000));
         JsonObject line = JsonParser.parseString(Files.readString(file)).getAsJsonObject();
         assertEquals(2 * (3 + 3), line.get("runs").getAsInt()); // two algorithms, three rates and three seeds
         assertTrue(line.get("seconds").getAsDouble() > 0);

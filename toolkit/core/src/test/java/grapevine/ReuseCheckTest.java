@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import grapevine.core.Metric;
 import grapevine.core.Schedule;
 import grapevine.fixtures.NotebookCells;
+import grapevine.lab.clusters.JobFile;
 import grapevine.lab.code.Text;
 import grapevine.lab.store.Parcel;
 import java.io.IOException;
@@ -245,7 +246,7 @@ class ReuseCheckTest {
                 .on(Cluster.file(jobs))
                 .run(3);
         Files.writeString(file, "0,2");
-        String failure = new JobFile(jobs).run(0).message();
+        String failure = JobFile.work(jobs, 0, Cluster::answer).message();
         assertTrue(failure.startsWith("a job needs the files that its code names as the notebook had them"), failure);
     }
 
@@ -272,13 +273,13 @@ class ReuseCheckTest {
         Experiment saving = plain.checkpointEvery(20, folder.resolve("long.run"));
         saving.run(20).run(20);
         Run again = saving.run(20), fresh = plain.run(20);
-        assertEquals(20, again.skipped());
+        assertEquals(20, Insides.of(again).skipped());
         System.setProperty(PROPERTY, "2");
         assertSays(
                 "after round 21 was",
                 () -> assertArrayEquals(fresh.run(20).models(), again.run(20).models()));
         System.clearProperty(PROPERTY);
-        assertEquals(20, saving.run(20).run(20).skipped(), "the first run was kept");
+        assertEquals(20, Insides.of(saving.run(20).run(20)).skipped(), "the first run was kept");
     }
 
     @Test
@@ -334,7 +335,7 @@ class ReuseCheckTest {
                         .algorithm("it", e -> e);
                 assertEquals(again, sweep.on(Cluster.file(jobs)).run(5).done());
                 assertEquals(3, Parcel.unpack(Files.readAllBytes(jobs)).length);
-                new JobFile(jobs).run(0);
+                JobFile.work(jobs, 0, Cluster::answer);
             }
     }
 

@@ -166,7 +166,10 @@ class RoundViewTest {
             Run watched = one.run(0), plain = one.run(3);
             assertHas(watched.inspect(1), "before round 1");
             for (int client = 0; client < 3; client++) watched.run(1).inspect(client);
-            assertArrayEquals(plain.simulation().models(), watched.simulation().models(), one.toString());
+            assertArrayEquals(
+                    Insides.of(plain).simulation().models(),
+                    Insides.of(watched).simulation().models(),
+                    one.toString());
             assertEquals(
                     plain.history().last().bytes(), watched.history().last().bytes());
             assertEquals(plain.inspect(1).toString(), watched.inspect(1).toString());

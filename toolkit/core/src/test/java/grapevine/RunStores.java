@@ -1,6 +1,8 @@
 package grapevine;
 
+import grapevine.lab.clusters.JobFile;
 import grapevine.lab.store.Parcel;
+import grapevine.lab.store.PublishedRuns;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,7 +21,11 @@ enum RunStores {
         double score(Experiment experiment, Path folder) {
             Path file = folder.resolve("published.csv");
             Results results = (Files.exists(file) ? sweep(experiment).reuse(file) : sweep(experiment)).run(ROUNDS);
-            results.publishSavable(file);
+            PublishedRuns.addTo(
+                    file,
+                    Insides.of(results).trials.entries(true).stream()
+                            .filter(entry -> entry.key() != null)
+                            .toList());
             return mean(results);
         }
     },
@@ -80,7 +86,7 @@ enum RunStores {
     static void doJobs(Path file) {
         try {
             int jobs = Parcel.unpack(Files.readAllBytes(file)).length;
-            for (int n = 0; n < jobs; n++) new JobFile(file).run(n);
+            for (int n = 0; n < jobs; n++) JobFile.work(file, n, Cluster::answer);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

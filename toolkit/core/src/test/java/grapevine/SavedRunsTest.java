@@ -94,7 +94,7 @@ class SavedRunsTest {
                 .algorithm("Adam", e -> e.euclideanAdam())
                 .seeds(0)
                 .saveTo(file());
-        Results first = new Results(sweep(), 4); // has read the file before the other one writes
+        Results first = Insides.unstarted(sweep(), 4); // has read the file before the other one writes
         List<Double> adam = seconds(other.run(4), "Adam"), sgd = seconds(first.run(), "SGD");
         assertEquals(adam, seconds(other.run(4), "Adam"));
         assertEquals(sgd, seconds(sweep().run(4), "SGD"));
@@ -102,7 +102,7 @@ class SavedRunsTest {
 
     @Test
     void aFailingWriteLosesNoResults() throws Exception {
-        Results results = new Results(sweep(), 4);
+        Results results = Insides.unstarted(sweep(), 4);
         Files.delete(file());
         Files.createDirectories(file()); // nothing can be written there now
         results.run();

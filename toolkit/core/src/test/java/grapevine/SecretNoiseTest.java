@@ -191,7 +191,8 @@ class SecretNoiseTest {
         Supplier<String> drawn = () -> {
             Run run = experiment(true).run(0);
             return IntStream.range(0, 8)
-                    .mapToObj(t -> Arrays.toString(run.run(1).simulation().participated()))
+                    .mapToObj(t ->
+                            Arrays.toString(Insides.of(run.run(1)).simulation().participated()))
                     .toList()
                     .toString();
         };

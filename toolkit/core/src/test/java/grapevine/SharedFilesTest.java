@@ -5,20 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import grapevine.lab.keys.KeyInputs;
-import grapevine.lab.keys.StoredKey;
-import grapevine.lab.store.FirstRounds;
 import grapevine.lab.store.Parcel;
-import grapevine.lab.store.ReuseCheck;
+import grapevine.lab.store.RunResult;
 import grapevine.lab.store.SavedRuns;
-import grapevine.lab.store.StoredRun;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -32,26 +27,14 @@ class SharedFilesTest {
     @TempDir
     Path folder;
 
-    private record Named(String call) implements StoredRun {
-        @Override
-        public StoredKey key() {
-            return StoredKey.of(KeyInputs.ofFunction(call, null));
-        }
-
-        @Override
-        public Optional<String> difference(FirstRounds stored) {
-            throw new AssertionError("it has no code to check");
-        }
-    }
-
     private static void save(Path file, String name) {
-        SavedRuns saved = new SavedRuns(file, new ReuseCheck());
-        saved.get(new Named(name), () -> new SavedRuns.Whole(name, 0, null, "diverged", null));
+        SavedRuns saved = new SavedRuns(file);
+        saved.add(name, new RunResult(name, 0, null, "diverged", null));
         saved.write();
     }
 
     private static boolean has(Path file, String name) {
-        return new SavedRuns(file, new ReuseCheck()).has(new Named(name));
+        return new SavedRuns(file).get(name).isPresent();
     }
 
     /** Says that it is ready, waits for the end of its input, and saves runs to a file. */
@@ -122,7 +105,7 @@ class SharedFilesTest {
         together(Checkpointing.class, file, "0", "1");
         for (String seed : List.of("0", "1")) {
             Run again = Checkpointing.experiment(seed).checkpointEvery(2, file).run(ROUNDS);
-            assertEquals(ROUNDS, again.skipped());
+            assertEquals(ROUNDS, Insides.of(again).skipped());
             assertArrayEquals(Checkpointing.experiment(seed).run(ROUNDS).models(), again.models());
         }
     }
@@ -153,7 +136,7 @@ class SharedFilesTest {
     private static void addJobs(Path file, byte sweep) {
         for (byte k = 0; k < EACH; k++) {
             List<byte[]> jobs = List.of(new byte[] {0}, new byte[] {sweep, k});
-            new JobFile(file).run(() -> jobs, (job, answer) -> {});
+            Cluster.file(file).run(() -> jobs, (job, answer) -> {});
         }
     }
 

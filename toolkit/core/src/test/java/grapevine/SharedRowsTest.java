@@ -23,6 +23,7 @@ import grapevine.core.Algorithm;
 import grapevine.core.Messages;
 import grapevine.core.Round;
 import grapevine.data.Digits;
+import grapevine.lab.running.RunTables;
 import grapevine.training.Momentum;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -103,7 +104,8 @@ class SharedRowsTest {
                 Run all = flaky.algorithm(new AllRows<>(algorithm)).run(12)) {
             assertEquals(all.history().last().bytes(), few.history().last().bytes());
             assertEquals(all.history().last().time(), few.history().last().time());
-            for (String name : few.stateNames()) assertNear(all.state(name), few.state(name), name);
+            for (String name : RunTables.stateNames(Insides.of(few).simulation()))
+                assertNear(all.state(name), few.state(name), name);
         }
     }
 
@@ -131,7 +133,8 @@ class SharedRowsTest {
                     Files.size(file) < 11 * ROW, Files.size(file) + " bytes for four shared rows and six clients' own");
             for (Run same : List.of(resumed, fork, first.run(2))) {
                 assertArrayEquals(
-                        whole.simulation().model(599), same.simulation().model(599));
+                        Insides.of(whole).simulation().model(599),
+                        Insides.of(same).simulation().model(599));
                 assertEquals(whole.state().print(), same.state().print());
             }
         }
@@ -158,7 +161,7 @@ class SharedRowsTest {
                     message.endsWith(
                             "got 477,010 for each of 600 clients; model(client) gives one client's, and model() the mean"),
                     message);
-            assertEquals(477_010, run.simulation().model(599).length);
+            assertEquals(477_010, Insides.of(run).simulation().model(599).length);
         }
     }
 

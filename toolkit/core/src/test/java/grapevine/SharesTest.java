@@ -56,7 +56,9 @@ class SharesTest {
                 .run(0)) {
             assertEquals(
                     93,
-                    IntStream.range(0, 3).map(run.simulation().task()::samples).sum());
+                    IntStream.range(0, 3)
+                            .map(Insides.of(run).simulation().task()::samples)
+                            .sum());
         }
     }
 

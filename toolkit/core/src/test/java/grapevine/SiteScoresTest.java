@@ -28,6 +28,9 @@ import grapevine.fixtures.ChartImage;
 import grapevine.fixtures.StoredFiles;
 import grapevine.graph.Topology;
 import grapevine.inference.TrainedModel;
+import grapevine.lab.notebook.NameChoices;
+import grapevine.lab.sites.SiteTables;
+import grapevine.lab.sites.TrainingAlone;
 import grapevine.metrics.OwnTestScores;
 import grapevine.training.Momentum;
 import java.io.IOException;
@@ -181,7 +184,7 @@ class SiteScoresTest {
 
     private static void assertAlone(Experiment expected, Experiment together) {
         try (Run run = together.run(3);
-                Run alone = TrainingAlone.after(run);
+                Run alone = Run.of(TrainingAlone.after(Insides.of(run)));
                 Run other = expected.run(3)) {
             for (int i = 0; i < 3; i++)
                 assertArrayEquals(other.models()[i], alone.models()[i], 1e-6, together.toString());
@@ -208,7 +211,7 @@ class SiteScoresTest {
     @Test
     void theEndOfAnIntervalIsNotPrintedAsZero() {
         double[] lows = {0.0002, 0.035};
-        assertEquals("2.00E-4", SiteScores.ends("low", 2, site -> lows[site]).getString(0));
+        assertEquals("2.00E-4", SiteTables.ends("low", 2, site -> lows[site]).getString(0));
     }
 
     @Test

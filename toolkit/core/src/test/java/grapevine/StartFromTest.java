@@ -23,7 +23,8 @@ import grapevine.data.labels.LabelSpace;
 import grapevine.data.tables.Metadata;
 import grapevine.lab.code.Text;
 import grapevine.lab.store.RunIdentity;
-import grapevine.lab.store.SavedRuns;
+import grapevine.lab.store.RunResult;
+import grapevine.lab.trials.Job;
 import grapevine.tasks.Models;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -108,7 +109,8 @@ class StartFromTest {
     @Test
     void jobsCarryTheStart() {
         Experiment experiment = RING.startFrom(file);
-        var answer = SavedRuns.Whole.parse(Job.answer(new Job("", experiment, "", 1, Job.UNLIMITED).bytes()));
+        var answer =
+                RunResult.parse(Cluster.answer(Insides.bytes(new Job("", experiment.setup(), "", 1, Job.UNLIMITED))));
         assertEquals(experiment.run(1).value("loss"), answer.history().last().mean("loss"));
     }
 

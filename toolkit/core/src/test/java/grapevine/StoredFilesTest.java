@@ -26,10 +26,12 @@ import grapevine.fixtures.StoredCells;
 import grapevine.fixtures.StoredFiles;
 import grapevine.inference.Predictions;
 import grapevine.inference.TrainedModel;
+import grapevine.lab.clusters.JobFile;
+import grapevine.lab.pictures.Origin;
 import grapevine.lab.store.JobParcel;
 import grapevine.lab.store.Parcel;
 import grapevine.lab.store.PublishedRuns;
-import grapevine.lab.store.SavedRuns;
+import grapevine.lab.store.RunResult;
 import grapevine.tasks.Models;
 import grapevine.tasks.NormalisedMlp;
 import grapevine.tasks.Quadratic;
@@ -196,7 +198,8 @@ class StoredFilesTest {
     }
 
     private static Opened<Run> resume(Stored stored, Path file) throws IOException {
-        return open(stored, () -> Run.resume(typed(stored.name()), file));
+        Experiment typed = typed(stored.name());
+        return open(stored, () -> typed == null ? Run.resume(file) : typed.resume(file));
     }
 
     private void checkRun(Stored stored) throws IOException {
@@ -255,7 +258,7 @@ class StoredFilesTest {
         assertEquals(rows.size(), table.rowCount());
         for (int k = 0; k < stored.size(); k++) {
             Measurement row = stored.get(k);
-            assertEquals(SavedRuns.GSON.toJsonTree(row), SavedRuns.GSON.toJsonTree(rows.get(k)));
+            assertEquals(RunResult.GSON.toJsonTree(row), RunResult.GSON.toJsonTree(rows.get(k)));
             assertEquals(row.round(), table.numberColumn("round").getDouble(k));
             assertEquals((double) row.bytes(), table.numberColumn("bytes").getDouble(k));
             for (String metric : row.values().keySet())
@@ -279,10 +282,10 @@ class StoredFilesTest {
         String text = PictureText.read(Files.readAllBytes(file));
         String repeat =
                 JsonParser.parseString(text).getAsJsonObject().get("repeat").getAsString();
-        if (stored.name().equals("res-net-20")) Origin.from(Run.class, file); // StoredPicturesTest repeats it
+        if (stored.name().equals("res-net-20")) Origin.from(Origin.OF_RUNS, file); // StoredPicturesTest repeats it
         else if (repeat.startsWith("Results")) {
             Opened<Results> opened = open(stored, () -> Results.from(file));
-            assertTrue(opened.value().succeeded());
+            assertTrue(Insides.of(opened.value()).trials.succeeded());
             assertAgrees(opened, stored.path().equals("7711a0ec/faults.svg"));
         } else if (repeat.startsWith("Comparison")) {
             Opened<Comparison> opened = open(stored, () -> Comparison.from(file));
@@ -380,7 +383,7 @@ class StoredFilesTest {
             Measurement then = stored.folder().endsWith("splits")
                     ? noted(stored.folder(), "table.run", Measurement.class)
                     : last(given);
-            String call = SavedRuns.Whole.parse(Files.readString(answer)).experiment();
+            String call = RunResult.parse(Files.readString(answer)).experiment();
             boolean old = StoredFiles.isBeforeFifth(stored.release());
             if (notes.contains(TODAYS_RULES) || call.matches(OTHER_MESSAGES)) assertEquals(then.round(), now.round());
             else if (old && call.matches(".*new Choco.*klAdam.*")) assertEquals(then.messages(), now.messages());
@@ -390,11 +393,11 @@ class StoredFilesTest {
     }
 
     private static void answer(Path jobs, int n) {
-        assertNull(assertDoesNotThrow(() -> new JobFile(jobs).run(n)));
+        assertNull(assertDoesNotThrow(() -> JobFile.work(jobs, n, Cluster::answer)));
     }
 
     private static Measurement last(Path answer) throws IOException {
-        return SavedRuns.Whole.parse(Files.readString(answer)).orThrow().last();
+        return RunResult.parse(Files.readString(answer)).orThrow().last();
     }
 
     /** Another sweep adds a run to the file, and so writes all of its runs again. */

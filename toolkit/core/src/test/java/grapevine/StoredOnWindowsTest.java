@@ -24,6 +24,8 @@ import grapevine.lab.setup.DataFiles;
 import grapevine.lab.store.Parcel;
 import grapevine.lab.store.RunIdentity;
 import grapevine.lab.store.SettingsJson;
+import grapevine.lab.trials.Job;
+import grapevine.lab.trials.SentJobs;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.Files;
@@ -102,11 +104,12 @@ class StoredOnWindowsTest {
     void aSweepWithTheDefaultModelIsAddedToSuchAFile() throws IOException {
         Path copy = Files.copy(STORED.resolve("sweep.json"), folder.resolve("sweep.json"));
         Experiment other = Experiment.ring(3).data(new Csv(STORED.resolve("data/t.csv"), "label"));
-        assertTrue(Sweep.of(other)
-                .algorithm("sgd", e -> e)
-                .seeds(0)
-                .saveTo(copy)
-                .run(1)
+        assertTrue(Insides.of(Sweep.of(other)
+                        .algorithm("sgd", e -> e)
+                        .seeds(0)
+                        .saveTo(copy)
+                        .run(1))
+                .trials
                 .succeeded());
         assertTrue(Files.readString(copy).contains("/windows/data/t.csv"));
     }
@@ -115,26 +118,25 @@ class StoredOnWindowsTest {
     void aPublishedSweepWithBackslashesAndCarriageReturnsIsReused() throws IOException {
         String text = Files.readString(STORED.resolve("sweep.csv")).replace("\n", "\r\n");
         Path published = Files.writeString(folder.resolve("sweep.csv"), text), computed = folder.resolve("new.json");
-        assertTrue(sweep().reuse(published).saveTo(computed).run(2).succeeded());
+        assertTrue(Insides.of(sweep().reuse(published).saveTo(computed).run(2))
+                .trials
+                .succeeded());
         assertEquals(0, Files.size(computed));
     }
 
     @Test
     void answersToJobsWithBackslashesAreTaken() throws IOException {
-        Job job = sweep().on((ready, answered) -> {})
-                .run(2)
-                .all()
-                .get(0)
-                .ready()
-                .get(0)
-                .job();
+        Job job = Insides.of(sweep().on((ready, answered) -> {}).run(2))
+                .trials
+                .waiting()
+                .get(0);
         String path = StoredPaths.text(STORED.resolve("data/t.csv").toAbsolutePath());
-        String parcel = new String(Parcel.pack(job.contents().values().toArray(Object[]::new)), ISO_8859_1);
+        String parcel = new String(Parcel.pack(SentJobs.contents(job).values().toArray(Object[]::new)), ISO_8859_1);
         assertTrue(parcel.contains(path));
         UUID name = UUID.nameUUIDFromBytes(
                 parcel.replace(path, path.replace('/', '\\')).getBytes(ISO_8859_1));
         Path answers = Files.createDirectory(folder.resolve("sweep.jobs.answers"));
-        Files.writeString(answers.resolve(name + ".json"), Cluster.answer(job.bytes()));
+        Files.writeString(answers.resolve(name + ".json"), Cluster.answer(Insides.bytes(job)));
         assertEquals(
                 1, sweep().on(Cluster.file(folder.resolve("sweep.jobs"))).run(2).done());
     }

@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.Gson;
 import grapevine.core.Measurement;
+import grapevine.lab.pictures.Origin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
@@ -52,7 +53,7 @@ class StoredPicturesTest {
     void aPictureNamesThePlatformThatMadeIt(String release) throws IOException {
         assertEquals(
                 noted(release, "platform", String.class),
-                Origin.from(Run.class, file(release, "run.svg")).platform());
+                Origin.from(Origin.OF_RUNS, file(release, "run.svg")).platform());
     }
 
     /** Its runs and models are too large to keep here; they depend on the same names and sizes. */

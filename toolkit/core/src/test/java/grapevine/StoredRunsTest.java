@@ -155,7 +155,7 @@ class StoredRunsTest {
             throws IOException {
         Path saved = StoredFiles.FOLDER.resolve(name + ".run");
         Experiment ownCode = name.contains("own-code") ? typed : null;
-        try (Run read = Run.resume(ownCode, saved);
+        try (Run read = ownCode == null ? Run.resume(saved) : ownCode.resume(saved);
                 Run resumed = typed.resume(saved);
                 Run again = typed.resume(save(resumed.run(1)))) {
             assertArrayEquals(read.run(3).models(), again.run(2).models());

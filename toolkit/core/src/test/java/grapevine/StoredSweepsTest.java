@@ -32,7 +32,7 @@ import grapevine.fixtures.StoredCells;
 import grapevine.fixtures.StoredFiles;
 import grapevine.graph.Topology;
 import grapevine.lab.formats.Corrections;
-import grapevine.lab.store.SavedRuns;
+import grapevine.lab.store.RunResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -155,7 +155,7 @@ class StoredSweepsTest {
     }
 
     private static Measurement last(Path answer) throws IOException {
-        return SavedRuns.Whole.parse(Files.readString(answer)).orThrow().last();
+        return RunResult.parse(Files.readString(answer)).orThrow().last();
     }
 
     private static void assertRead(String release, Results results) throws IOException {
@@ -401,7 +401,7 @@ class StoredSweepsTest {
         // 0.4.0 counted client 1 after its crash; a repetition gives the mean of the other stored losses.
         try (Stream<Path> answers = Files.list(file(release, "faults.jobs.answers"))) {
             for (Path answer : answers.toList()) {
-                String call = SavedRuns.Whole.parse(Files.readString(answer)).experiment();
+                String call = RunResult.parse(Files.readString(answer)).experiment();
                 double[] loss = last(answer).values().get("loss");
                 if (isBeforeFifth(release) && call.contains("crash"))
                     expected[call.contains("klAdam") ? 5 : 4] = (loss[0] + loss[2] + loss[3]) / 3;

@@ -14,7 +14,8 @@ import grapevine.algorithms.LocalOnly;
 import grapevine.charts.HeatMap;
 import grapevine.core.Measurement;
 import grapevine.graph.RandomEdges;
-import grapevine.lab.store.SavedRuns;
+import grapevine.lab.store.RunResult;
+import grapevine.lab.trials.Job;
 import grapevine.tasks.Quadratic;
 import java.nio.file.Path;
 import java.util.List;
@@ -56,8 +57,8 @@ class SweepBudgetTest {
 
     @Test
     void aJobKeepsItsBudgetOnAnotherMachine() {
-        byte[] job = new Job("", RING, "", 10, 200).bytes();
-        assertEquals(4, SavedRuns.Whole.parse(Job.answer(job)).history().last().round());
+        byte[] job = Insides.bytes(new Job("", RING.setup(), "", 10, 200));
+        assertEquals(4, RunResult.parse(Cluster.answer(job)).history().last().round());
     }
 
     @Test

@@ -161,7 +161,7 @@ class SweepFactorsTest {
                         "[no defence, Coordinate Median, Krum]",
                         "[FedAvg (learningRate = 0.1), FedAvg (learningRate = 1), SCAFFOLD]",
                         "[small, large]"),
-                sweep.factors().stream()
+                Insides.plan(sweep, 1).factors().stream()
                         .map(factor -> factor.names().toString())
                         .toList());
     }
@@ -272,14 +272,13 @@ class SweepFactorsTest {
                     refusal(() -> undone.run(1)));
         assertEquals(
                 List.of("warning: \"steps\" replaces the localSteps that \"work\" has set."),
-                warningsOf(
-                        () -> both.vary("steps", Experiment::localSteps, 3, 4).checked(1)));
+                warningsOf(() -> Insides.plan(both.vary("steps", Experiment::localSteps, 3, 4), 1)));
         assertEquals(
                 List.of("warning: the sweep's rate or seed replaces the learningRate that \"work\" has set."),
-                warningsOf(() -> both.rates(0.1, 0.2).checked(1)));
+                warningsOf(() -> Insides.plan(both.rates(0.1, 0.2), 1)));
         Sweep built = both.tune(
                 "times", (e, k) -> e.localSteps(k * e.setup().training().localSteps()), 1, 2);
-        assertEquals(List.of(), warningsOf(() -> built.checked(1)));
+        assertEquals(List.of(), warningsOf(() -> Insides.plan(built, 1)));
     }
 
     @Test
@@ -301,16 +300,22 @@ class SweepFactorsTest {
                 .contains("the same runs for all values of algorithm"));
         Sweep pulled = Sweep.of(BOWLS.topology(Topology.federated(2, 2)))
                 .vary("algorithm", Experiment::algorithm, new FedProx(0.1, 1), new FedProx(0.2, 2));
-        assertEquals(List.of(), warningsOf(() -> pulled.checked(1)));
+        assertEquals(List.of(), warningsOf(() -> Insides.plan(pulled, 1)));
         for (Sweep changed : List.of(pulled.rates(0.1, 0.3), pulled.tune("mu", 1, 3)))
-            assertTrue(warningsOf(() -> changed.checked(1))
+            assertTrue(warningsOf(() -> Insides.plan(changed, 1))
                     .get(0)
                     .contains("replaces a value in FedProx (learningRate = 0.1, mu = 1)"));
         for (boolean chosen : List.of(false, true))
             assertEquals(
                     List.of(chosen ? "code as given" : "no code", "Quantized(4)"),
-                    Sweep.of(BOWLS.channel(c -> c.drop(0.1).compress(chosen ? new TopK(0.5) : null)))
-                            .vary("code", (e, code) -> e.channel(c -> c.compress(code)), null, new Quantized(4))
+                    Insides.plan(
+                                    Sweep.of(BOWLS.channel(c -> c.drop(0.1).compress(chosen ? new TopK(0.5) : null)))
+                                            .vary(
+                                                    "code",
+                                                    (e, code) -> e.channel(c -> c.compress(code)),
+                                                    null,
+                                                    new Quantized(4)),
+                                    1)
                             .factors()
                             .get(0)
                             .names());

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import grapevine.base.files.Journal;
 import grapevine.lab.store.ReuseCheck;
-import grapevine.lab.store.SavedRuns;
+import grapevine.lab.trials.Job;
+import grapevine.lab.trials.RunPlaces;
+import grapevine.lab.trials.RunStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,10 +24,10 @@ class SweepJournalTest {
     Path folder;
 
     private Sweep killedAfterTwoOfThreeRuns(Path file) {
-        SavedRuns saved = new SavedRuns(file, new ReuseCheck());
+        RunStore saved = new RunStore(RunPlaces.here().with(RunPlaces::file).to(file), new ReuseCheck());
         for (int seed = 0; seed < 2; seed++) {
-            Job job = new Job("", RING.seed(seed), "", 2, Job.UNLIMITED);
-            saved.get(job, () -> job.run((round, run) -> {}));
+            Job job = new Job("", RING.seed(seed).setup(), "", 2, Job.UNLIMITED);
+            saved.get(job, job::run);
         }
         return Sweep.of(RING).algorithm("a", e -> e).saveTo(file);
     }

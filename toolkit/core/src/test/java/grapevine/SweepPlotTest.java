@@ -20,6 +20,7 @@ import grapevine.core.ConfidenceInterval;
 import grapevine.fixtures.PrintedChart;
 import grapevine.fixtures.TestSize;
 import grapevine.graph.Topology;
+import grapevine.lab.sweeps.SeedRuns;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -129,10 +130,10 @@ class SweepPlotTest {
             double[] shown = json(plot).path("data").findValues("y").stream()
                     .flatMapToDouble(y -> Arrays.stream(numbers(y)))
                     .toArray();
-            for (Cell cell : GRAPHS.all())
+            for (SeedRuns cell : Insides.of(GRAPHS).pivot.cells())
                 for (String metric : metrics)
                     assertTrue(
-                            Arrays.stream(shown).anyMatch(y -> Math.abs(y - cell.scores.mean(metric)) < 1e-9),
+                            Arrays.stream(shown).anyMatch(y -> Math.abs(y - cell.mean(metric)) < 1e-9),
                             trial + " " + parts + " " + cell);
         }
     }

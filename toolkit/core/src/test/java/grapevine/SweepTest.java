@@ -229,13 +229,12 @@ class SweepTest {
     }
 
     private static Object algorithm(Sweep sweep, String cell) {
-        return new Results(sweep, 0)
-                .all().stream()
-                        .filter(one -> one.toString().equals(cell))
-                        .findFirst()
-                        .orElseThrow()
-                        .rated()
-                        .setup()
-                        .algorithm();
+        return Insides.of(Insides.unstarted(sweep, 0)).pivot.cells().stream()
+                .filter(one -> one.toString().equals(cell))
+                .findFirst()
+                .orElseThrow()
+                .setup
+                .get()
+                .algorithm();
     }
 }

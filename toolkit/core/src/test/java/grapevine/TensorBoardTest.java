@@ -18,6 +18,7 @@ import grapevine.core.Measurement;
 import grapevine.data.Digits;
 import grapevine.fixtures.StandardError;
 import grapevine.fixtures.TestSize;
+import grapevine.lab.clusters.JobFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -94,7 +95,8 @@ class TensorBoardTest {
     @Test
     void aRunWritesWhileItRunsAndGoesOnInItsFile() {
         Run run = RING.tensorBoard(logs()).learningRate(0.5).gossipSgd(0.1).run(0);
-        run.run(3, round -> assertEquals(List.of(round < 2 ? List.of(0) : List.of(0, 2)), steps("cost/bytes")));
+        Insides.of(run)
+                .run(3, round -> assertEquals(List.of(round < 2 ? List.of(0) : List.of(0, 2)), steps("cost/bytes")));
         run.run(3);
         assertEquals(List.of(List.of(0, 2, 3, 4, 6)), steps("cost/bytes"));
         assertEquals(
@@ -252,14 +254,14 @@ class TensorBoardTest {
 
     @Test
     void aJobWritesItsRunAndItsAnswerKeepsItsName() throws IOException {
-        JobFile jobs = new JobFile(folder.resolve("jobs"));
-        Sweep plain = Sweep.of(RING).seeds(0).on(jobs), watched = plain.tensorBoard(logs());
+        Path jobs = folder.resolve("jobs");
+        Sweep plain = Sweep.of(RING).seeds(0).on(Cluster.file(jobs)), watched = plain.tensorBoard(logs());
         watched.run(4);
-        byte[] sent = Files.readAllBytes(jobs.file());
+        byte[] sent = Files.readAllBytes(jobs);
         watched.run(4);
-        assertArrayEquals(sent, Files.readAllBytes(jobs.file()));
+        assertArrayEquals(sent, Files.readAllBytes(jobs));
         assertEquals(List.of(), files());
-        jobs.run(0);
+        JobFile.work(jobs, 0, Cluster::answer);
         assertEquals(List.of(List.of(0, 2, 4)), steps("cost/time"));
         assertEquals(watched.run(4).table().toString(), plain.run(4).table().toString());
         assertEquals(1, files().size());

@@ -135,9 +135,9 @@ final class TwoRounds {
 
     /** What failed in a cell is told in a table. */
     private static void sweep(Sweep sweep) {
-        Sweep whole = sweep.algorithms().isEmpty() ? sweep.algorithm("sgd", e -> e.gossipSgd()) : sweep;
+        Sweep whole = Insides.of(sweep).algorithms().isEmpty() ? sweep.algorithm("sgd", e -> e.gossipSgd()) : sweep;
         Table failures = whole.run(2).failures();
-        for (String algorithm : whole.algorithms())
+        for (String algorithm : Insides.of(whole).algorithms())
             for (String failure : failures.stringColumn(algorithm))
                 if (!failure.isEmpty() && !failure.startsWith("round ")) throw new IllegalStateException(failure);
     }

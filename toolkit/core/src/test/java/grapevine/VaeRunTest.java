@@ -87,7 +87,7 @@ class VaeRunTest {
             assertEquals(
                     "Pictures: z₂ = 0.97, z₂ = 0.00, z₂ = -0.97",
                     run.latentGrid(3).toString());
-            Autoencoder task = (Autoencoder) run.simulation().task();
+            Autoencoder task = (Autoencoder) Insides.of(run).simulation().task();
             Samples test = task.data().test();
             for (int images : new int[] {100, 1}) {
                 int shown = Math.min(images, 20);
@@ -122,7 +122,7 @@ class VaeRunTest {
                     "latentGrid(images) needs 2 latent dimensions, got 3; model(\"vae(512, 256, 2)\") has as many, and"
                             + " samples(images) shows any number",
                     () -> three.latentGrid(3));
-            Autoencoder task = (Autoencoder) three.simulation().task();
+            Autoencoder task = (Autoencoder) Insides.of(three).simulation().task();
             var random = new RandomStreams(0).of("samples");
             double[][] points = new double[2][3];
             for (double[] point : points) Arrays.setAll(point, c -> random.nextGaussian());

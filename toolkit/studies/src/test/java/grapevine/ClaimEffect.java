@@ -2,7 +2,9 @@ package grapevine;
 
 import grapevine.Judgement.Answer;
 import grapevine.Judgement.Role;
+import grapevine.base.Facades;
 import grapevine.core.ConfidenceInterval;
+import grapevine.lab.claims.ClaimRole;
 import java.util.Arrays;
 import java.util.List;
 
@@ -13,22 +15,22 @@ public record ClaimEffect(Judgement judged) {
 
     /** The system's lead in equivalence margins; positive if it is better. */
     public ConfidenceInterval lead() {
-        return judged.lead(Role.RIVAL).times(1 / unit());
+        return Facades.inside(judged).lead(ClaimRole.RIVAL).times(1 / unit());
     }
 
     /** By how many equivalence margins the claim lets the system be worse. */
     public double allowedLoss() {
-        return judged.allowedLoss(Role.RIVAL) / unit();
+        return Facades.inside(judged).allowedLoss(ClaimRole.RIVAL) / unit();
     }
 
     private double unit() {
-        double margin = judged.equivalenceMargin(Role.RIVAL);
+        double margin = Facades.inside(judged).equivalenceMargin(ClaimRole.RIVAL);
         return judged.ratios() ? Math.log1p(margin) : margin;
     }
 
     /** The answer as one of {@link #KINDS}. */
     public String kind() {
-        if (judged.isAtMargin(Role.RIVAL)) return "at the margin";
+        if (Facades.inside(judged).isAtMargin(ClaimRole.RIVAL)) return "at the margin";
         return weakness().isEmpty() ? judged.answer(Role.RIVAL).toString() : "weak yes";
     }
 
@@ -41,14 +43,16 @@ public record ClaimEffect(Judgement judged) {
     private String weakness() {
         if (judged.answer(Role.RIVAL) != Answer.YES) return "";
         boolean fixed = Arrays.stream(judged.values(Role.RIVAL)).distinct().count() == 1;
-        if ((fixed || judged.hasMargin(Role.RIVAL)) && controlPasses()) return "the control passes too";
+        if ((fixed || Facades.inside(judged).hasMargin(ClaimRole.RIVAL)) && controlPasses())
+            return "the control passes too";
         return fixed ? "the rival's score is fixed" : "";
     }
 
     private boolean controlPasses() {
         ConfidenceInterval lead = ConfidenceInterval.paired(scaled(Role.CONTROL), scaled(Role.RIVAL))
-                .times(judged.data.highest() ? 1 : -1);
-        return !judged.data.controlIsRival() && lead.low() > -judged.allowedLoss(Role.RIVAL);
+                .times(Facades.inside(judged).data.highest() ? 1 : -1);
+        return !Facades.inside(judged).data.controlIsRival()
+                && lead.low() > -Facades.inside(judged).allowedLoss(ClaimRole.RIVAL);
     }
 
     private double[] scaled(Role role) {

@@ -47,8 +47,9 @@ public final class Trajectories {
                 rows.stream()
                         .flatMapToDouble(row -> Arrays.stream(row.values().get(metric)))
                         .toArray());
+        String summary = metric.equals("epsilon") ? "largest" : "mean";
         String words = Quantity.words(metric),
-                title = words + (clients == 1 ? " of the client" : " of each client, and the mean (dashed)");
+                title = words + (clients == 1 ? " of the client" : " of each client, and the " + summary + " (dashed)");
         FigureBuilder plot = new FigureBuilder(title, List.of(history), Theme.HEIGHT);
         boolean few = clients <= NAMED;
         Map<String, String> numbers = new LinkedHashMap<>();
@@ -65,7 +66,7 @@ public final class Trajectories {
         }
         if (few) Words.legendTitle(plot.figure, "client", numbers);
         List<double[]> mean = line(rows, height, row -> row.mean(metric));
-        if (clients > 1) draw(plot, "mean", mean, clients, new Look("#000000", "dash", "circle"), 2.2);
+        if (clients > 1) draw(plot, summary, mean, clients, new Look("#000000", "dash", "circle"), 2.2);
         plot.layout.put("showlegend", clients > 1 && few);
         plot.rounds(rows.get(rows.size() - 1).round());
         height.write(plot.axis("y", words));

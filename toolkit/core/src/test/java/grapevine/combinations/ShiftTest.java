@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Experiment;
-import grapevine.PeerSetups;
 import grapevine.Run;
 import grapevine.channel.Clocks;
 import grapevine.data.Dataset;
@@ -14,6 +13,7 @@ import grapevine.data.Samples;
 import grapevine.data.Shift;
 import grapevine.data.Source;
 import grapevine.data.privacy.PublicData;
+import grapevine.lab.peers.PeerSetups;
 import grapevine.metrics.ClassificationScores;
 import grapevine.metrics.PersonalAccuracy;
 import grapevine.privacy.DpSgd;

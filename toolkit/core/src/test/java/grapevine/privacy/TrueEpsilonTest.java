@@ -201,6 +201,18 @@ class TrueEpsilonTest {
     }
 
     @Test
+    void publicStartHoldsOnlyForItsOwnWeights() {
+        Experiment plain = Experiment.complete(2).model("softmax");
+        try (Run untrained = plain.run(0);
+                Run trained = plain.run(1)) {
+            Experiment declared = plain.trainWith(new DpSgd(1, 1))
+                    .startFrom(untrained.model().save(folder.resolve("a")))
+                    .publicStart();
+            assertInfinite("publicStart()", declared.startFrom(trained.model().save(folder.resolve("b"))));
+        }
+    }
+
+    @Test
     void aForkKeepsItsDelta() {
         try (Run run = Experiment.complete(2)
                 .model("softmax")

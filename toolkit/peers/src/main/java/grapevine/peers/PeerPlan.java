@@ -3,13 +3,13 @@ package grapevine.peers;
 import static grapevine.base.Records.require;
 
 import grapevine.Experiment;
-import grapevine.PeerSetups;
 import grapevine.base.Records;
 import grapevine.base.UserNotes;
 import grapevine.base.files.HeldFiles;
 import grapevine.channel.files.ClientOrder;
 import grapevine.inference.TrainedModel;
 import grapevine.lab.peers.PeerSetup;
+import grapevine.lab.peers.PeerSetups;
 import grapevine.peers.internal.run.PeerGraph;
 import grapevine.peers.internal.run.PlanFile;
 import grapevine.peers.internal.run.PlanFile.Site;

@@ -3,12 +3,12 @@ package grapevine.peers;
 import static grapevine.base.Records.require;
 
 import grapevine.Experiment;
-import grapevine.PeerSetups;
 import grapevine.charts.Live;
 import grapevine.core.GradientPrivacy;
 import grapevine.core.evaluation.TestSample;
 import grapevine.inference.TrainedModel;
 import grapevine.lab.peers.PeerSetup;
+import grapevine.lab.peers.PeerSetups;
 import grapevine.peers.internal.run.Observer;
 import grapevine.peers.internal.run.SiteLedger;
 import grapevine.peers.internal.run.Terms;

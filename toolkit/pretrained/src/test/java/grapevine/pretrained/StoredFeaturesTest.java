@@ -145,7 +145,7 @@ class StoredFeaturesTest {
                         "-DHF_ENDPOINT=" + hub.address(),
                         "-DHF_HUB_CACHE=" + caches.folder().resolve("other-hub"),
                         "-Dgrapevine.features=" + caches.folder().resolve("other-features"),
-                        "grapevine.JobFile",
+                        "grapevine.commands.JobCommand",
                         jobs.toString(),
                         "0")
                 .redirectErrorStream(true)

@@ -98,11 +98,12 @@ class StandaloneClusterTest {
             assertEquals(1, said.lines().filter(line::equals).count(), line + " in " + said);
         assertFalse(said.contains("WARNING"), said);
 
-        assertEquals("", finish(0, "job", old, "grapevine.JobFile", "own.jobs", "0"));
-        assertEquals("", finish(0, "job", recent, "grapevine.JobFile", "own.jobs", "1"));
+        assertEquals("", finish(0, "job", old, "grapevine.commands.JobCommand", "own.jobs", "0"));
+        assertEquals("", finish(0, "job", recent, "grapevine.commands.JobCommand", "own.jobs", "1"));
         assertEquals(
                 "job 0" + refusal.formatted("this machine"),
-                finish(2, "job", old, "grapevine.JobFile", "newer.jobs", "0").strip());
+                finish(2, "job", old, "grapevine.commands.JobCommand", "newer.jobs", "0")
+                        .strip());
         assertTrue(
                 finish(0, "take", recent, "grapevine.kernel.Exec", "take.jsh").contains("as here: true"));
 

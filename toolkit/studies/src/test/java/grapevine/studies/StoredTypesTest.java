@@ -119,8 +119,22 @@ class StoredTypesTest {
         return lines.stream()
                 .filter(line ->
                         !line.startsWith(NEVER_WRITTEN) && !line.matches(".*AlgorithmUsage\\$(Doubt|Guessed);.*"))
+                .map(StoredTypesTest::withPresentNames)
                 .map(line -> List.of(line.split("; ", -1)))
                 .toList();
+    }
+
+    /** JSON holds the components of these types, but neither their names nor those of their components' types. */
+    private static String withPresentNames(String line) {
+        return line.replace("grapevine.Judgement$Data;", "grapevine.lab.claims.ClaimScores;")
+                .replace("grapevine.Judgement$Side; Role ", "grapevine.lab.claims.ClaimScores$Side; ClaimRole ")
+                .replace("grapevine.Judgement$Role;", "grapevine.lab.claims.ClaimRole;")
+                .replace("grapevine.JudgementFile$", "grapevine.lab.claims.JudgementFile$")
+                .replace("grapevine.SavedRuns$Whole;", "grapevine.lab.store.RunResult;")
+                .replace("grapevine.SavedRuns$Failure;", "grapevine.lab.store.RunResult$Failure;")
+                .replace("; Whole measured", "; RunResult measured")
+                .replace("; Experiment experiment;", "; Setup experiment;")
+                .replace("; Trial trial;", "; Object trial;");
     }
 
     private static String text(RecordComponent component) {

@@ -1,6 +1,6 @@
 package grapevine.lab.cards;
 
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.charts.card.CardPart;
 import grapevine.charts.card.ShadedMatrix;
 import grapevine.charts.card.ShadedMatrix.Axis;
@@ -86,7 +86,8 @@ public final class ExperimentCard {
         int clients = setup.topology().clients();
         if (!from.data().forSeed(setup.seed()).equals(from.data()))
             return CardPart.note("Each seed has its own data; call labelsChart().");
-        FromData inMemory = Records.with(Records.with(from, "data", new Given(data)), "model", null);
+        FromData inMemory = Change.of(Change.of(from, FromData::data).to(new Given(data)), FromData::model)
+                .to(null);
         try {
             if (clients > MOST_CLIENTS
                     || from.partition().dealt(clients, data.train().size()) > MOST_EXAMPLES)

@@ -1,5 +1,6 @@
 package grapevine.lab.cards;
 
+import grapevine.base.Change;
 import grapevine.base.Records;
 import grapevine.charts.card.CardCell;
 import grapevine.charts.card.CardPart;
@@ -53,7 +54,8 @@ final class SettingsTable {
             case "engine" -> setup.runsOn();
             case "evaluateEvery" -> "after rounds 1, 2, 5 and every tenth";
             case "model" ->
-                data.map(read -> Records.with((FromData) setup.learning(), "data", new Given(read))
+                data.map(read -> Change.of((FromData) setup.learning(), FromData::data)
+                                .to(new Given(read))
                                 .modelName())
                         .orElse("one that suits the data");
             default -> isOff(choice) ? "" : words(choice);

@@ -8,7 +8,7 @@ import grapevine.lab.migration.OldKeys;
 import grapevine.lab.store.JobContents;
 import grapevine.lab.store.JobParcel;
 import grapevine.lab.store.ReuseCheck;
-import grapevine.lab.store.SavedRuns;
+import grapevine.lab.store.RunResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
@@ -58,7 +58,7 @@ public final class Answers {
             String answer = Files.readString(file);
             boolean coversLess = old.filter(OldKeys.Found::coversLess).isPresent();
             if (job.label.pieces().isEmpty() && !coversLess) return Optional.of(answer);
-            SavedRuns.Whole stored = SavedRuns.GSON.fromJson(answer, SavedRuns.Whole.class);
+            RunResult stored = RunResult.GSON.fromJson(answer, RunResult.class);
             boolean holds = stored.failed() != null
                     || isKept(job, file, check.objection(run, job.label.pieces(), coversLess, stored));
             return holds ? Optional.of(answer) : Optional.empty();
@@ -112,16 +112,16 @@ public final class Answers {
     }
 
     /** Writes an answer. A job that is started again and fails does not replace its earlier result. */
-    public void write(JobParcel job, SavedRuns.Whole answer) throws IOException {
+    public void write(JobParcel job, RunResult answer) throws IOException {
         Path file = file(job.name());
         if (answer.failed() == null || !hasResult(file))
-            WholeFile.write(file, beside -> Files.writeString(beside, SavedRuns.GSON.toJson(answer)));
+            WholeFile.write(file, beside -> Files.writeString(beside, RunResult.GSON.toJson(answer)));
     }
 
     private static boolean hasResult(Path answer) throws IOException {
         if (!Files.exists(answer)) return false;
         try {
-            SavedRuns.Whole earlier = SavedRuns.GSON.fromJson(Files.readString(answer), SavedRuns.Whole.class);
+            RunResult earlier = RunResult.GSON.fromJson(Files.readString(answer), RunResult.class);
             return earlier != null && earlier.failed() == null;
         } catch (JsonParseException | CharacterCodingException damaged) {
             return false;

@@ -20,11 +20,14 @@ public final class StoredNames {
             entry("grapevine.inference.models", "grapevine.inference.internal"),
             entry("grapevine.lab.code", "grapevine.internal.code"),
             entry("grapevine.lab.migration", "grapevine.internal.migration"),
+            entry("grapevine.lab.pictures", "grapevine"),
             entry("grapevine.lab.report", "grapevine.internal.report"),
             entry("grapevine.lab.setup", "grapevine.internal.settings"),
+            entry("grapevine.lab.sites", "grapevine"),
             entry("grapevine.lab.sources", "grapevine.internal.sources"),
             entry("grapevine.lab.store", "grapevine.internal.saving"),
             entry("grapevine.lab.tensorboard", "grapevine.internal.tensorboard"),
+            entry("grapevine.lab.trials", "grapevine"),
             entry("grapevine.simulation.state", "grapevine.simulation.internal"),
             entry("grapevine.tasks.transformer", "grapevine.tasks.internal.transformer"));
 

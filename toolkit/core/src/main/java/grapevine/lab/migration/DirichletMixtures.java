@@ -43,11 +43,12 @@ record DirichletMixtures(double alpha) implements Partition {
         String saved = String.valueOf(run.getAsJsonObject("chosen").get("learning"));
         Setup setup = typed;
         if (from.partition() instanceof Dirichlet skew && saved.contains("\"DirichletMixtures\""))
-            setup = setup.with("partition", new DirichletMixtures(skew.alpha()));
+            setup = setup.with(FromData::partition).to(new DirichletMixtures(skew.alpha()));
         if (!saved.contains("\"DirichletMixtures.Sizes\"")) return setup;
-        if (from.imbalance() instanceof SizeRatio sizes) return setup.with("imbalance", new Sizes(sizes.beta()));
+        if (from.imbalance() instanceof SizeRatio sizes)
+            return setup.with(FromData::imbalance).to(new Sizes(sizes.beta()));
         return from.imbalance() instanceof DirichletSizes sizes
-                ? setup.with("imbalance", new Sizes(sizes.beta()))
+                ? setup.with(FromData::imbalance).to(new Sizes(sizes.beta()))
                 : setup;
     }
 

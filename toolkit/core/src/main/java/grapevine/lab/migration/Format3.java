@@ -9,6 +9,7 @@ import com.google.gson.JsonPrimitive;
 import grapevine.algorithms.GossipSgd;
 import grapevine.algorithms.KlAdam;
 import grapevine.lab.setup.Setup;
+import grapevine.simulation.Observation;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -64,10 +65,12 @@ final class Format3 {
     static Setup asTyped(Setup typed, JsonObject saved) {
         Setup setup = typed;
         String engine = saved.getAsJsonObject("defaults").get("engine").getAsString();
-        if (typed.engine() == null && !typed.runsOn().equals(engine)) setup = setup.with("engine", engine);
-        if (typed.observation().evaluateEvery() == null) setup = setup.with("evaluateEvery", 10);
+        if (typed.engine() == null && !typed.runsOn().equals(engine))
+            setup = setup.with(Setup::engine).to(engine);
+        if (typed.observation().evaluateEvery() == null)
+            setup = setup.with(Observation::evaluateEvery).to(10);
         if (typed.algorithm() instanceof KlAdam adam && adam.order() == new KlAdam().order())
-            setup = setup.with("algorithm", adam.order(GossipSgd.Order.SIMULTANEOUS));
+            setup = setup.with(Setup::algorithm).to(adam.order(GossipSgd.Order.SIMULTANEOUS));
         return setup;
     }
 

@@ -4,7 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import grapevine.algorithms.FederatedActiveLearning;
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.checkpoint.Checkpoint;
 import grapevine.data.tables.Metadata;
 import grapevine.lab.formats.Corrections;
@@ -42,7 +42,7 @@ public final class Migrations {
             JsonObject experiment = Format3.isFormat3(stored) ? Format3.migrate(stored, file) : stored;
             NeighborLists.upgrade(experiment);
             OldSwitches.removeFromRun(experiment, run.numbers());
-            return Records.with(run, "experiment", experiment);
+            return Change.of(run, Checkpoint::experiment).to(experiment);
         } catch (JsonParseException | IllegalStateException | UnsupportedOperationException | NumberFormatException e) {
             throw Checkpoint.damaged(file, e);
         }

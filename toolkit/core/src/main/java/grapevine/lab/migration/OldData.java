@@ -2,7 +2,7 @@ package grapevine.lab.migration;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.base.UserNotes;
 import grapevine.data.ByClient;
 import grapevine.data.Csv;
@@ -28,10 +28,11 @@ import java.util.stream.Stream;
  * With today's, its weights might not fit, or it would be tested on its training rows.
  */
 public final class OldData {
-    static final ReaderRules UP_TO_0_8 = Records.with(ReaderRules.USUAL, "lenient", true),
+    static final ReaderRules
+            UP_TO_0_8 = Change.of(ReaderRules.USUAL, ReaderRules::lenient).to(true),
             UP_TO_0_7 = splitBy(UP_TO_0_8, OldSplit.EQUAL_ROWS_TOGETHER),
-            UP_TO_0_5 = Records.with(UP_TO_0_7, "totalsByName", true),
-            UP_TO_0_4 = Records.with(UP_TO_0_5, "undeclared", true);
+            UP_TO_0_5 = Change.of(UP_TO_0_7, ReaderRules::totalsByName).to(true),
+            UP_TO_0_4 = Change.of(UP_TO_0_5, ReaderRules::undeclared).to(true);
 
     private static final int SINCE_0_8 = 6; // a revision
 
@@ -50,7 +51,7 @@ public final class OldData {
                         .learning()
                         .checksum();
         Setup found = find(setup, checksum);
-        return lostClients(setup, found, run) ? found.with("partition", new ByClient()) : found;
+        return lostClients(setup, found, run) ? found.with(FromData::partition).to(new ByClient()) : found;
     }
 
     /** The settings with the newest reader that gives data of this checksum; with today's if none does. */
@@ -116,13 +117,13 @@ public final class OldData {
     }
 
     private static ReaderRules splitBy(ReaderRules rules, OldSplit split) {
-        return Records.with(rules, "split", split);
+        return Change.of(rules, ReaderRules::split).to(split);
     }
 
     /** Up to 0.6.0, a share such as 0.07 of 100 examples was rounded up to 8. */
     private static Source roundedUp(Source source) {
         return source instanceof HeldOut held && held.share() < 1 - 1e-12
-                ? Records.with(held, "share", held.share() * (1 + 1e-12))
+                ? Change.of(held, HeldOut::share).to(held.share() * (1 + 1e-12))
                 : source;
     }
 
@@ -148,7 +149,9 @@ public final class OldData {
                 source -> source instanceof LibSvm svm && svm.target() == Target.AUTO
                         ? svm.target(Target.CLASSES)
                         : source);
-        return read(classes, Records.with(splitBy(UP_TO_0_8, split), "reader", new CsvFile(split)));
+        return read(
+                classes,
+                Change.of(splitBy(UP_TO_0_8, split), ReaderRules::reader).to(new CsvFile(split)));
     }
 
     /** Release 0.3 accepted a model that ends in a sigmoid where logits are needed. */
@@ -161,7 +164,9 @@ public final class OldData {
         } catch (IllegalArgumentException refused) {
             System.err.println(
                     "The experiment opens as it was saved, but its scores are wrong: " + refused.getMessage());
-            return setup.with("learning", Records.with(from, "rules", Records.with(from.rules(), "anyOutputs", true)));
+            return setup.with(Setup::learning)
+                    .to(Change.of(from, FromData::rules)
+                            .to(Change.of(from.rules(), ReaderRules::anyOutputs).to(true)));
         }
     }
 
@@ -185,17 +190,21 @@ public final class OldData {
         if (!(setup.learning() instanceof FromData from)) return setup;
         UnaryOperator<Source> ruled =
                 source -> NestedSources.withRules(source, one -> one instanceof HeldOut ? holdOuts : files);
-        FromData read = Records.with(from, "data", ruled.apply(from.data()));
+        FromData read = Change.of(from, FromData::data).to(ruled.apply(from.data()));
         if (from.partition() instanceof IndexPartition.Remainder rest) // it repeats the draw
-        read = Records.with(read, "partition", Records.with(rest, "validation", ruled.apply(rest.validation())));
+        read = Change.of(read, FromData::partition)
+                .to(Change.of(rest, IndexPartition.Remainder::validation).to((HeldOut) ruled.apply(rest.validation())));
         boolean ownTexts =
                 from.encoder().isEmpty() && !LenientWords.within(from.data()).equals(from.data());
-        if (from.validation() > 0 || ownTexts) read = Records.with(read, "rules", holdOuts);
-        return setup.with("learning", read.withPrivacy(Protection.NONE)); // private runs read their data as all others
+        if (from.validation() > 0 || ownTexts)
+            read = Change.of(read, FromData::rules).to(holdOuts);
+        return setup.with(Setup::learning)
+                .to(read.withPrivacy(Protection.NONE)); // private runs read their data as all others
     }
 
     private static Setup with(Setup setup, UnaryOperator<Source> change) {
         if (!(setup.learning() instanceof FromData from)) return setup;
-        return setup.with("learning", Records.with(from, "data", NestedSources.map(from.data(), change)));
+        return setup.with(Setup::learning)
+                .to(Change.of(from, FromData::data).to(NestedSources.map(from.data(), change)));
     }
 }

@@ -1,7 +1,8 @@
 package grapevine.lab.migration;
 
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.data.Iid;
+import grapevine.graph.Topology;
 import grapevine.lab.setup.ClientNames;
 import grapevine.lab.setup.FromData;
 import grapevine.lab.setup.Setup;
@@ -23,9 +24,11 @@ final class PositionalJoin {
 
     /** The settings without names, with their rows in the order of that join. */
     static Setup of(Setup setup) {
-        Setup withoutSites = setup.learning() instanceof FromData ? setup.with("partition", new Iid()) : setup;
+        Setup withoutSites = setup.learning() instanceof FromData
+                ? setup.with(FromData::partition).to(new Iid())
+                : setup;
         Setup matched = (isJoinedByName(withoutSites) ? withoutSites : withoutNames(withoutSites)).matched();
-        return Records.with(withoutNames(matched), "learning", setup.learning());
+        return Change.of(withoutNames(matched), Setup::learning).to(setup.learning());
     }
 
     /** Whether joining by name gives some client another row. */
@@ -34,6 +37,7 @@ final class PositionalJoin {
     }
 
     private static Setup withoutNames(Setup setup) {
-        return Records.with(setup, "topology", Records.with(setup.topology(), "names", List.of()));
+        return Change.of(setup, Setup::topology)
+                .to(Change.of(setup.topology(), Topology::names).to(List.of()));
     }
 }

@@ -1,2 +1,2 @@
-/** What the module {@code grapevine-peers} needs from an experiment, whose settings only the root package can get. */
+/** What the module {@code grapevine-peers} needs from an experiment. */
 package grapevine.lab.peers;

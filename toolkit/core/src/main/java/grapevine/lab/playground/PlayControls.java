@@ -10,6 +10,7 @@ import grapevine.attacks.ALittleIsEnough;
 import grapevine.attacks.GaussianNoise;
 import grapevine.attacks.LabelFlip;
 import grapevine.attacks.SignFlip;
+import grapevine.base.Change;
 import grapevine.base.Records;
 import grapevine.channel.Availability;
 import grapevine.charts.figure.GraphLayout;
@@ -150,14 +151,14 @@ final class PlayControls {
                 1,
                 Stream.of(own.channel().drop(), 0.0, 0.1, 0.2, 0.3, 0.5, 0.7, 0.9),
                 setup -> setup.channel().drop(),
-                (setup, q) -> setup.with("channel", setup.channel().drop(q)));
+                (setup, q) -> setup.with(Setup::channel).to(setup.channel().drop(q)));
     }
 
     private Control partition() {
         List<Option> options = new ArrayList<>(List.of(new Option(
                 own.availability().split().isEmpty() ? NONE : "as planned",
                 setup -> setup.availability().equals(own.availability()),
-                (setup, now) -> setup.with("availability", own.availability()))));
+                (setup, now) -> setup.with(Setup::availability).to(own.availability()))));
         options.add(partition("one client", 1));
         if (n >= 4) options.add(partition("two halves", n / 2));
         return menu(PARTITION, 1, options);
@@ -173,7 +174,7 @@ final class PlayControls {
                 (setup, now) -> {
                     Availability parted = own.availability()
                             .split(now, FOR_GOOD, IntStream.range(0, clients).toArray());
-                    return setup.with("availability", parted);
+                    return setup.with(Setup::availability).to(parted);
                 });
     }
 
@@ -193,9 +194,11 @@ final class PlayControls {
                         attacks,
                         PlayControls::name,
                         setup -> setup.attack() == null ? null : setup.attack().attack(),
-                        (setup, attack) -> setup.with(
-                                "attack",
-                                attack == null ? null : counted(attackers(setup).orElse(usual), attack))));
+                        (setup, attack) -> setup.with(Setup::attack)
+                                .to(
+                                        attack == null
+                                                ? null
+                                                : counted(attackers(setup).orElse(usual), attack))));
     }
 
     private static Optional<Integer> attackers(Setup setup) {
@@ -211,8 +214,8 @@ final class PlayControls {
                 2,
                 Stream.concat(spread, Stream.of(1, attackers(own).orElse(1))).map(Integer::doubleValue),
                 setup -> attackers(setup).map(Integer::doubleValue).orElse(null),
-                (setup, count) -> setup.with(
-                        "attack", counted(count.intValue(), setup.attack().attack())));
+                (setup, count) -> setup.with(Setup::attack)
+                        .to(counted(count.intValue(), setup.attack().attack())));
     }
 
     private Control defence() {
@@ -243,7 +246,7 @@ final class PlayControls {
                 .map(algorithm -> new Option(
                         Text.name(algorithm.getClass()),
                         setup -> setup.algorithm().getClass() == algorithm.getClass(),
-                        (setup, now) -> setup.with("algorithm", algorithm)))
+                        (setup, now) -> setup.with(Setup::algorithm).to(algorithm)))
                 .toList();
         return new Control("algorithm", 0, false, Effect.RESTARTS, distinct(options));
     }
@@ -295,7 +298,7 @@ final class PlayControls {
         return IntStream.range(0, options.size())
                 .mapToObj(k -> labels.lastIndexOf(labels.get(k)) == k
                         ? options.get(k)
-                        : Records.with(options.get(k), "label", "own " + labels.get(k)))
+                        : Change.of(options.get(k), Option::label).to("own " + labels.get(k)))
                 .toList();
     }
 

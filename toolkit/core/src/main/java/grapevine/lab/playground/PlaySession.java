@@ -12,6 +12,7 @@ import grapevine.core.evaluation.TestSample;
 import grapevine.core.measures.MetricTable;
 import grapevine.lab.playground.PlayControls.Control;
 import grapevine.lab.playground.PlayControls.Effect;
+import grapevine.lab.runs.LiveRun;
 import grapevine.lab.setup.FromData;
 import grapevine.lab.setup.Setup;
 import grapevine.tasks.Agreement;
@@ -28,10 +29,8 @@ import java.util.stream.Stream;
  *
  * <p>Every change is a fork, so the run's own lineage is the code that repeats it. Changes in the same round make one
  * fork. After a failed round the models are of no use, so the playground goes back to before the last change.
- *
- * @param <R> the run that users get
  */
-public final class PlaySession<R> implements Playable {
+public final class PlaySession implements Playable {
     private static final String CURVE = "curve";
     private static final int LOGGED = 100_000; // numbers of all models, up to which a click finds its round logged
     private static final int EARLIER = 3; // curves that stay in the chart
@@ -43,8 +42,8 @@ public final class PlaySession<R> implements Playable {
     private final List<String> clients;
     private final List<Earlier> earlier = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
-    private PlayedRun<R> run;
-    private PlayedRun<R> beforeChange; // null: there was none since the start, or it was taken back
+    private PlayedRun run;
+    private PlayedRun beforeChange; // null: there was none since the start, or it was taken back
     private Setup first; // of the run, at round 0
     private PlayNetwork network, networkBeforeChange;
     private PlayedCurve curve;
@@ -57,7 +56,7 @@ public final class PlaySession<R> implements Playable {
 
     private record Earlier(PlayFrame.Curve curve, String code) {}
 
-    public PlaySession(PlayedRun<R> start) {
+    public PlaySession(PlayedRun start) {
         own = start.setup();
         ownCode = new PlayCode(own);
         controls = PlayControls.of(own);
@@ -75,7 +74,7 @@ public final class PlaySession<R> implements Playable {
     }
 
     /** The view of a new run, which is closed if it cannot be drawn. */
-    private PlayNetwork view(PlayedRun<R> next, PlayNetwork continued) {
+    private PlayNetwork view(PlayedRun next, PlayNetwork continued) {
         try {
             PlayNetwork view = new PlayNetwork(next.setup(), next.simulation(), continued);
             view.state(metric);
@@ -89,7 +88,7 @@ public final class PlaySession<R> implements Playable {
         }
     }
 
-    private void begin(PlayedRun<R> start, PlayNetwork view) {
+    private void begin(PlayedRun start, PlayNetwork view) {
         closeRuns();
         run = start;
         first = start.setup();
@@ -156,7 +155,7 @@ public final class PlaySession<R> implements Playable {
 
     /** Begins a new curve, beside the old one if that has any rounds. */
     private void restart(Setup setup, boolean diverged) {
-        PlayedRun<R> start = run.restart(setup, notes::add);
+        PlayedRun start = run.restart(setup, notes::add);
         PlayNetwork view = view(start, null);
         if (round() > 0 || diverged) keepCurve(diverged);
         begin(start, view);
@@ -171,7 +170,7 @@ public final class PlaySession<R> implements Playable {
 
     private void fork(Setup setup) {
         boolean again = beforeChange != null && beforeChange.simulation().round() == round();
-        PlayedRun<R> parent = again ? beforeChange : run, next = parent.fork(setup, notes::add);
+        PlayedRun parent = again ? beforeChange : run, next = parent.fork(setup, notes::add);
         PlayNetwork view = view(next, network);
         if (!again) networkBeforeChange = network;
         network = view;
@@ -195,7 +194,7 @@ public final class PlaySession<R> implements Playable {
         Stream<String> kind = controls.stream()
                 .filter(control -> control.effect() == Effect.RESTARTS)
                 .map(control -> control.label(first).replace("none", "iid"));
-        Setup alike = own.with("algorithm", first.algorithm());
+        Setup alike = own.with(Setup::algorithm).to(first.algorithm());
         String others = changes(alike, first, controls.stream().filter(control -> control.effect() == Effect.FORKS));
         return Stream.concat(kind, Stream.of(others))
                 .filter(part -> !part.isEmpty())
@@ -210,7 +209,7 @@ public final class PlaySession<R> implements Playable {
         long start = System.nanoTime();
         try {
             for (int done = 1; done <= rounds; done++) {
-                run.step();
+                run.run().stepUnnoticed();
                 if (Thread.currentThread().isInterrupted()) return false;
                 boolean late = System.nanoTime() - start > nanos;
                 if (late || done == rounds || run.simulation().recorded().last().round() == round())
@@ -300,7 +299,7 @@ public final class PlaySession<R> implements Playable {
         return Optional.ofNullable(failure);
     }
 
-    public synchronized R run() {
+    public synchronized LiveRun run() {
         requireOpen();
         return run.run();
     }

@@ -1,36 +1,60 @@
 package grapevine.lab.playground;
 
+import grapevine.lab.cards.RoundCard;
+import grapevine.lab.experiments.ExperimentSettings;
+import grapevine.lab.runs.LiveRun;
+import grapevine.lab.setup.ForkText;
+import grapevine.lab.setup.Lineage;
 import grapevine.lab.setup.Setup;
+import grapevine.lab.warnings.WarningLog;
 import grapevine.simulation.Simulation;
 import java.util.function.Consumer;
 
 /**
- * A run as a playground uses it: nothing is printed or charted.
+ * The run that a playground shows.
  *
- * @param <R> the run that users get
+ * @param own the experiment that the user has typed
  */
-public interface PlayedRun<R> {
-    Setup setup();
+public record PlayedRun(LiveRun run, Setup own) {
+    Setup setup() {
+        return run.experiment.setup();
+    }
 
-    Simulation<?> simulation();
+    Simulation<?> simulation() {
+        return run.simulation();
+    }
 
-    /** Does one round, unless the thread is interrupted. */
-    void step();
+    /** A client's card without repeating the run, which logs its rounds from now on. */
+    String inspect(int client) {
+        return run.read(runner -> {
+            runner.loop.logMessages();
+            return RoundCard.of(runner, runner.loop.received(client).map(any -> runner.loop), client, true)
+                    .html();
+        });
+    }
 
-    /** A new run of other settings, at round 0. */
-    PlayedRun<R> restart(Setup setup, Consumer<String> notes);
+    /** A new run, which tells the notes of its options. */
+    PlayedRun restart(Setup setup, Consumer<String> notes) {
+        WarningLog log = new WarningLog(line -> notes.accept(line.replaceFirst("^warning: ", "")), notes);
+        return new PlayedRun(LiveRun.of(setup).warningTo(log.after(run.optionWarnings())), own);
+    }
 
-    /** A new run that goes on from this round with other settings. */
-    PlayedRun<R> fork(Setup setup, Consumer<String> notes);
+    PlayedRun fork(Setup setup, Consumer<String> notes) {
+        return new PlayedRun(run.fork(any -> ExperimentSettings.of(setup), notes, notes), own);
+    }
 
-    /** The card of a client in the last round, as HTML; it does not repeat the run. */
-    String inspect(int client);
+    /** The calls that make it. */
+    String code() {
+        Lineage lineage = run.runner.lineage;
+        Setup first =
+                lineage.isEmpty() ? setup() : lineage.forks().get(0).before().get();
+        String start = PlayCode.isWritable(own)
+                ? lineage.firstCall(run.experiment)
+                : PlayCode.VARIABLE + new ForkText(own, first).calls().orElse("");
+        return start + lineage.calls(run.rounds(), "\n    ");
+    }
 
-    /** The expression that makes this run. */
-    String code();
-
-    /** The run itself, which stays the playground's. */
-    R run();
-
-    void close();
+    void close() {
+        run.close();
+    }
 }

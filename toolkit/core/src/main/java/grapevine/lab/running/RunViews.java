@@ -5,9 +5,12 @@ import static grapevine.base.Records.require;
 import ai.djl.ndarray.NDArray;
 import grapevine.charts.Chart;
 import grapevine.charts.ConfusionChart;
+import grapevine.charts.Film;
 import grapevine.charts.Pictures;
 import grapevine.charts.Reliability;
+import grapevine.charts.Trajectories;
 import grapevine.core.Classifier;
+import grapevine.core.Messages.Message;
 import grapevine.core.Snapshot;
 import grapevine.core.Task;
 import grapevine.core.measures.CrashedClients;
@@ -135,7 +138,7 @@ public record RunViews(Runner run, Object experiment) {
     }
 
     /** Scores exclude attackers, so their positions would not be the clients' numbers. */
-    public void requireHonest(String call) {
+    private void requireHonest(String call) {
         require(run.setup.attackers() == null, call + " needs a run of honest clients, got " + experiment);
     }
 
@@ -161,5 +164,25 @@ public record RunViews(Runner run, Object experiment) {
                 .append(
                         now.models(),
                         IntStream.range(0, (int) now.models().size(0)).toArray());
+    }
+
+    /** The numbers of what a client has received from a sender, a row for each array. */
+    public double[][] received(int client, int sender) {
+        if (sender != Message.SERVER || run.setup.graph().participants() == 0)
+            run.requireClient("received(client, sender)", sender);
+        return run.received("received(client, sender)", client).stream()
+                .filter(message -> message.sender() == sender)
+                .flatMap(message -> message.parts().stream())
+                .toArray(double[][]::new);
+    }
+
+    public Chart trajectories(String metric) {
+        requireHonest("trajectories(metric)");
+        return Trajectories.of(run.loop.history(), metric, run.setup.graph().clients());
+    }
+
+    public Chart film(String metric) {
+        requireHonest("film(metric)");
+        return Film.of(run.loop.history(), metric, run.setup.graph().neighbors());
     }
 }

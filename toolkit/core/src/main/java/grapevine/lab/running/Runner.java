@@ -4,7 +4,7 @@ import static grapevine.base.Records.require;
 
 import ai.djl.engine.Engine;
 import com.google.gson.JsonObject;
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.base.UserNotes;
 import grapevine.core.History;
 import grapevine.core.Metric;
@@ -374,8 +374,9 @@ public final class Runner implements AutoCloseable {
     }
 
     private TrainedModel trained(FromData from, float[] row, OptionalInt client) {
-        ModelDescription description =
-                Records.with(describe.get(client.orElse(0) % describe.size()).get(), "privacy", spent(from));
+        ModelDescription description = Change.of(
+                        describe.get(client.orElse(0) % describe.size()).get(), ModelDescription::privacy)
+                .to(spent(from));
         WholeModel model = ((ModelTask) loop.task()).whole(row, client);
         Predictor predictor =
                 Predictor.of(description, from.ofClient(client.orElse(0)).blocks(description), model, setup.runsOn());

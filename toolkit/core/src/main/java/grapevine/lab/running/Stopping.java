@@ -14,7 +14,7 @@ import grapevine.lab.setup.ClientSample;
 import grapevine.lab.setup.ExperimentMetrics;
 import grapevine.lab.setup.Lineage;
 import grapevine.lab.setup.Setup;
-import grapevine.lab.store.SavedRuns;
+import grapevine.lab.store.RunResult;
 import grapevine.simulation.Simulation;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +81,7 @@ public final class Stopping implements AutoCloseable {
 
     /** Gives a checkpoint what a rule has seen beside the history, by which a later call can judge it. */
     public void describe(JsonObject saved) {
-        if (setup.checkpointEvery() != null && !seen.isEmpty()) saved.add(SEEN, SavedRuns.GSON.toJsonTree(seen));
+        if (setup.checkpointEvery() != null && !seen.isEmpty()) saved.add(SEEN, RunResult.GSON.toJsonTree(seen));
     }
 
     /** The measurements of a checkpoint that the rule would have seen, in order. */
@@ -89,7 +89,7 @@ public final class Stopping implements AutoCloseable {
         JsonObject json = saved.experiment().getAsJsonObject();
         if (!seesEveryRound() || !json.has(SEEN)) return saved.history();
         SortedMap<Integer, Measurement> rows = new TreeMap<>();
-        Stream.concat(Stream.of(SavedRuns.GSON.fromJson(json.get(SEEN), Measurement[].class)), saved.history().stream())
+        Stream.concat(Stream.of(RunResult.GSON.fromJson(json.get(SEEN), Measurement[].class)), saved.history().stream())
                 .forEach(row -> rows.put(row.round(), row));
         return List.copyOf(rows.values());
     }

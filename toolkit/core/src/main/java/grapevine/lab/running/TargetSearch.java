@@ -1,6 +1,6 @@
 package grapevine.lab.running;
 
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.NotFinite;
@@ -58,7 +58,7 @@ public final class TargetSearch {
         between.merge(row.round(), row, (old, now) -> {
             Map<String, double[]> values = new LinkedHashMap<>(now.values());
             values.putAll(old.values());
-            return Records.with(old, "values", values);
+            return Change.of(old, Measurement::values).to(values);
         });
     }
 
@@ -177,7 +177,8 @@ public final class TargetSearch {
             Measurement then = history.get(copy.round());
             if (then == null && reached) return true;
             Measurement now = copy.latest();
-            if (then == null) found.add(reduced(Records.with(now, "seconds", seconds(now.round())), target));
+            if (then == null)
+                found.add(reduced(Change.of(now, Measurement::seconds).to(seconds(now.round())), target));
             else agrees = agree(then, now);
             reached |= !misses(now, target);
             return agrees && (then == null || !reached);

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,16 +20,14 @@ public final class ForkText {
     private static final Set<String> OBSERVING = Set.of("metric", "evaluateEvery", "draws");
 
     private final Setup after;
-    private final BiFunction<Choice, Setup, String> plainCall;
     private final List<Choice> added, replaced, dropped;
 
     /**
      * The change from one setup to another.
      *
-     * @param plainCall writes the call that sets a value which had its default
      */
-    public ForkText(Setup before, Setup after, BiFunction<Choice, Setup, String> plainCall) {
-        this.plainCall = plainCall;
+    public ForkText(Setup before, Setup after) {
+
         this.after = after;
         added = without(Choice.all(after), Choice.all(before));
         Map<Boolean, List<Choice>> gone = without(Choice.all(before), Choice.all(after)).stream()
@@ -107,7 +104,7 @@ public final class ForkText {
         if (choice.value() instanceof Topology graph) return ".topology(" + Text.of(graph) + ")";
         Optional<String> rate = onlyRate(choice);
         if (rate.isPresent()) return "." + rate.get();
-        if (!choice.takesChanges() || earlier(choice).isEmpty()) return plainCall.apply(choice, after);
+        if (!choice.takesChanges() || earlier(choice).isEmpty()) return ExperimentText.call(choice, after);
         String value = withers(choice).map(calls -> choice.lambda() + calls).orElse("(" + Text.of(choice.value()));
         return "." + choice.axis() + value + ")";
     }

@@ -3,7 +3,7 @@ package grapevine.lab.setup;
 import static grapevine.base.Records.require;
 
 import ai.djl.nn.Block;
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.base.Shares;
 import grapevine.base.stored.Added;
 import grapevine.base.stored.Persistent;
@@ -148,7 +148,10 @@ public record FromData(
 
     /** The data before a model encodes them, which a private run reads in its own way. */
     public Source read() {
-        return isProtected() ? NestedSources.withPrivacy(data, Records.with(rules.privacy(), "fixed", false)) : data;
+        return isProtected()
+                ? NestedSources.withPrivacy(
+                        data, Change.of(rules.privacy(), Protection::fixed).to(false))
+                : data;
     }
 
     /** Whether these are a user's data that a private run prepares row by row. */
@@ -160,7 +163,7 @@ public record FromData(
     public FromData withPrivacy(Protection privacy) {
         return Objects.equals(privacy, rules.privacy())
                 ? this
-                : Records.with(this, "rules", rules.withPrivacy(privacy));
+                : Change.of(this, FromData::rules).to(rules.withPrivacy(privacy));
     }
 
     /** Whether the model reads features that a pretrained one has computed, whose last digits differ by processor. */
@@ -192,8 +195,8 @@ public record FromData(
     /** The settings with the model of one client. */
     public FromData ofClient(int client) {
         if (!(model instanceof PerClient each)) return this;
-        return Records.with(
-                this, "model", each.models().get(client % each.models().size()));
+        return Change.of(this, FromData::model)
+                .to(each.models().get(client % each.models().size()));
     }
 
     /** The number of models that the clients have in turn. */

@@ -4,7 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.base.files.FileLabels;
 import grapevine.base.stored.Added;
 import grapevine.base.stored.Persistent;
@@ -90,7 +90,9 @@ public record Lineage(List<Fork> forks, @Added String noise) {
      */
     public Simulation<?> start(Setup setup, float[] initialModel, boolean rounds) {
         Plan plan = noise == null ? prepared(setup).plan() : prepared(setup).plan(setup.streams(noise));
-        if (!isEmpty()) plan = Records.with(plan, "subject", Records.with(plan.subject(), "changes", changes()));
+        if (!isEmpty())
+            plan = Change.of(plan, Plan::subject)
+                    .to(Change.of(plan.subject(), Subject::changes).to(changes()));
         Simulation<?> loop = rounds ? Simulation.forRounds(plan, initialModel) : Simulation.of(plan, initialModel);
         loop.forked(this::network, 0);
         loop.forkHistory().honestIn(this::honestIn);

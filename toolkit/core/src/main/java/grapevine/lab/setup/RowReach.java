@@ -2,8 +2,8 @@ package grapevine.lab.setup;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.Change;
 import grapevine.base.Quoted;
-import grapevine.base.Records;
 import grapevine.core.ClassWeighting;
 import grapevine.core.gradients.Exposure;
 import grapevine.data.ByClient;
@@ -184,7 +184,7 @@ public final class RowReach {
         boolean together = from.partition() instanceof ByClient || from.partition() instanceof BySubject;
         int clients = (int) Math.min(
                 shares.size(), (long) IntStream.of(holders).max().orElseThrow() * (together ? 1 : found.changed()));
-        found = Records.with(found.times(most, false), "clients", clients);
+        found = Change.of(found.times(most, false), Exposure::clients).to(clients);
         if (clients > 1 && from.isProtected() && setup.algorithm() instanceof NoisyAggregation)
             unbounded("a row reaches several clients; use data that name their clients, or trainWith(new DpSgd(1, 1))");
     }

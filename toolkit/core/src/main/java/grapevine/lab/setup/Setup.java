@@ -3,6 +3,8 @@ package grapevine.lab.setup;
 import static grapevine.base.Records.require;
 
 import grapevine.algorithms.GossipSgd;
+import grapevine.base.Change;
+import grapevine.base.Component;
 import grapevine.base.NoiseSecret;
 import grapevine.base.Quoted;
 import grapevine.base.Records;
@@ -196,7 +198,8 @@ public record Setup(
         if (!(learning instanceof FromData now && earlier.learning instanceof FromData then)) return this;
         Protection kept = then.rules().privacy();
         if (kept == null || kept.equals(now.rules().privacy())) return this;
-        return with("learning", now.withPrivacy(Records.with(kept, "fixed", true)));
+        return with(Setup::learning)
+                .to(now.withPrivacy(Change.of(kept, Protection::fixed).to(true)));
     }
 
     private static String whyUnconnected(Topology graph) {
@@ -221,19 +224,27 @@ public record Setup(
                 : "no path leads from client 0 to client " + apart;
     }
 
-    /** A copy with one setting changed. Choosing data, a partition or a model replaces a task. */
+    /** A copy with one setting changed, such as {@code with(Training::batch).to(64)}. */
+    public <G extends Record, T> Change<Setup, T> with(Component<G, T> setting) {
+        return value -> with(Component.name(setting), value);
+    }
+
+    /** The same by the name of the setting. Choosing data, a partition or a model replaces a task. */
     public Setup with(String axis, Object value) {
         if (axis.equals("topology") && learning.equals(averaging(topology)))
-            return Records.with(this, axis, value).with("learning", averaging((Topology) value));
+            return Records.with(this, axis, value).with(Setup::learning).to(averaging((Topology) value));
         boolean aboutData = Records.components(new FromData()).containsKey(axis);
-        Setup begun = aboutData && learning instanceof OwnTask ? Records.with(this, "learning", new FromData()) : this;
+        Setup begun = aboutData && learning instanceof OwnTask
+                ? Change.of(this, Setup::learning).to(new FromData())
+                : this;
         if (axis.equals("data")
                 && value instanceof Source source
                 && begun.learning instanceof FromData before
                 && before.partition().equals(before.data().partition()))
-            begun = begun.with("partition", source.partition()); // the default partition follows the data
+            begun = begun.with(FromData::partition).to(source.partition()); // the default partition follows the data
         if (axis.equals("data") && begun.learning instanceof FromData before)
-            begun = Records.with(begun, "learning", Records.with(before, "rules", null)); // they were the other data's
+            begun = Change.of(begun, Setup::learning)
+                    .to(Change.of(before, FromData::rules).to(null)); // they were the other data's
         Map<String, Object> parts = Records.components(begun);
         if (parts.containsKey(axis)) return Records.with(begun, axis, value);
         for (String group : GROUPS) {
@@ -259,20 +270,20 @@ public record Setup(
         require(
                 Records.components(chosen).get(name) instanceof Double,
                 "learningRate(eta) needs an algorithm with a " + name + ", got " + Text.of(chosen) + remedy);
-        return with("algorithm", Records.with(chosen, name, value));
+        return with(Setup::algorithm).to((Algorithm<?>) Records.with(chosen, name, value));
     }
 
     public Setup unsaved() {
-        return with("checkpointEvery", null);
+        return with(Setup::checkpointEvery).to(null);
     }
 
     /** A copy that is tested on a held-out fifth of the training examples. Tasks without data stay the same. */
     public Setup validated() {
         if (!(learning instanceof FromData data)) return this;
         HeldOut validation = new HeldOut(data.data(), 0.2, 0);
-        Setup held = with("data", validation);
+        Setup held = with(FromData::data).to(validation);
         return data.partition() instanceof IndexPartition listed
-                ? held.with("partition", new IndexPartition.Remainder(listed, validation))
+                ? held.with(FromData::partition).to(new IndexPartition.Remainder(listed, validation))
                 : held;
     }
 
@@ -325,10 +336,14 @@ public record Setup(
     public Setup matched() {
         if (centralized || !ClientNames.matter(this)) return this;
         GraphMatching matching = GraphMatching.of(this);
-        return with("topology", graph())
-                .with("channel", matching.channel(channel))
-                .with("timing", matching.timing(timing))
-                .with("availability", matchedAvailability());
+        return with(Setup::topology)
+                .to(graph())
+                .with(Setup::channel)
+                .to(matching.channel(channel))
+                .with(Setup::timing)
+                .to(matching.timing(timing))
+                .with(Setup::availability)
+                .to(matchedAvailability());
     }
 
     /** The availability that can be asked about a client by its number. */
@@ -508,7 +523,7 @@ public record Setup(
     }
 
     private MixingMatrix withoutAbsences(Mixing all, int round) {
-        return Records.with(all, "availability", new Availability()).at(streams(), round, 0);
+        return Change.of(all, Mixing::availability).to(new Availability()).at(streams(), round, 0);
     }
 
     /** Rejects weights that suit only shares, if the algorithm mixes something else. */
@@ -540,7 +555,7 @@ public record Setup(
                         + "; drop(q), compress(compression) and bandwidth(bytes) go with it");
         if (graphs != null && !graphs.served()) checkParticipants(needs);
         checkServerWeights(needs);
-        String split = Text.changes(Records.with(availability, "split", List.of()), availability);
+        String split = Text.changes(Change.of(availability, Availability::split).to(List.of()), availability);
         require(
                 split.isEmpty(),
                 needs + "clients that reach the server, got " + split
@@ -662,7 +677,7 @@ public record Setup(
                     centralized ? null : consensus,
                     attackers(),
                     centralized ? pooled() : training,
-                    Records.with(observation, "metric", metrics),
+                    Change.of(observation, Observation::metric).to(metrics),
                     ofRun,
                     runsOn(),
                     subject(task));

@@ -38,7 +38,7 @@ final class CheckpointProbes {
     }
 
     void writeTo(JsonObject saved) {
-        if (!taken.isEmpty()) saved.add(NAME, SavedRuns.GSON.toJsonTree(taken));
+        if (!taken.isEmpty()) saved.add(NAME, RunResult.GSON.toJsonTree(taken));
     }
 
     /** The run goes on from a saved one. */
@@ -47,7 +47,7 @@ final class CheckpointProbes {
     }
 
     static List<FirstRounds> in(JsonObject saved) {
-        return saved.has(NAME) ? List.of(SavedRuns.GSON.fromJson(saved.get(NAME), FirstRounds[].class)) : List.of();
+        return saved.has(NAME) ? List.of(RunResult.GSON.fromJson(saved.get(NAME), FirstRounds[].class)) : List.of();
     }
 
     /** The first numbers of a checkpoint after the present round; empty if checking them would repeat all its rounds. */

@@ -1,6 +1,6 @@
 package grapevine.lab.store;
 
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.base.UserNotes;
 import grapevine.base.files.HeldFiles;
 import grapevine.checkpoint.CheckpointWriter;
@@ -95,7 +95,8 @@ final class CheckpointStore {
     void outdate(CheckpointSummary saved) {
         revise(
                 saved,
-                Optional.of(Records.with(saved, "identity", saved.identity().withOtherCode())));
+                Optional.of(Change.of(saved, CheckpointSummary::identity)
+                        .to(saved.identity().withOtherCode())));
     }
 
     private void revise(CheckpointSummary saved, Optional<CheckpointSummary> now) {
@@ -136,7 +137,7 @@ final class CheckpointStore {
         Optional<String> difference = held.identity().difference(identity, obstacle);
         if (!isOwn && difference.isEmpty() && held.round() <= round) return false;
         Path copy = copies.keepRun(held.round());
-        CheckpointSummary copied = Records.with(held, "file", copy);
+        CheckpointSummary copied = Change.of(held, CheckpointSummary::file).to(copy);
         summaries.put(stamp(copy), Optional.of(copied));
         if (kept != null && !kept.contains(copied)) kept.add(0, copied);
         toldObstacle |= !isOwn && obstacle != null && difference.orElse("").contains(obstacle);

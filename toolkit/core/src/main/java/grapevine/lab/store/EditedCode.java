@@ -46,7 +46,7 @@ public final class EditedCode {
     public static void describe(JsonObject json, Setup setup, Supplier<Optional<Measurement>> last) {
         if (!RunIdentity.hasOwnCode(setup)) return;
         Optional.ofNullable(RunIdentity.code(setup).hash()).ifPresent(hash -> json.addProperty(HASH, hash));
-        last.get().ifPresent(row -> json.add(NUMBERS, SavedRuns.GSON.toJsonTree(FirstRounds.of(row, setup))));
+        last.get().ifPresent(row -> json.add(NUMBERS, RunResult.GSON.toJsonTree(FirstRounds.of(row, setup))));
     }
 
     /** How the first rounds now differ, in words. After a correction, which may change them too, only the start is compared. */
@@ -68,7 +68,7 @@ public final class EditedCode {
     /** How the measurement of the restored run differs from the saved one, in words. */
     public Optional<String> inSavedRound(Simulation<?> restored) {
         if (!inDoubt) return Optional.empty();
-        Stream<FirstRounds> stored = Stream.ofNullable(SavedRuns.GSON.fromJson(json.get(NUMBERS), FirstRounds.class));
+        Stream<FirstRounds> stored = Stream.ofNullable(RunResult.GSON.fromJson(json.get(NUMBERS), FirstRounds.class));
         Stream<FirstRounds> measured = saved.history().stream()
                 .filter(row -> row.round() == saved.round() && !restored.outdated(row))
                 .map(FirstRounds::ofEarlier);

@@ -92,7 +92,7 @@ public final class JobParcel {
         try (DataOutputStream out = new DataOutputStream(bytes)) {
             out.write(MARK);
             for (byte[] part :
-                    List.of(SavedRuns.GSON.toJson(label).getBytes(StandardCharsets.UTF_8), parcel, constants)) {
+                    List.of(RunResult.GSON.toJson(label).getBytes(StandardCharsets.UTF_8), parcel, constants)) {
                 out.writeInt(part.length);
                 out.write(part);
             }
@@ -108,7 +108,7 @@ public final class JobParcel {
             return new JobParcel(
                     new Label(null, null, Set.of(), false, Map.of(), null, null, null), job, job, new byte[0]);
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(job, MARK.length, job.length))) {
-            Label label = SavedRuns.GSON.fromJson(new String(part(in), StandardCharsets.UTF_8), Label.class);
+            Label label = RunResult.GSON.fromJson(new String(part(in), StandardCharsets.UTF_8), Label.class);
             return new JobParcel(label, job, part(in), part(in));
         } catch (IOException e) {
             throw new UncheckedIOException("a job needs to be whole, got one that is cut off", e);

@@ -82,7 +82,7 @@ public final class PublishedRuns {
      * @param key see {@link #key}; null if nothing identifies the run
      * @param data the {@link DataIdentity} of its data
      * @param rows its measurements, or only the last; none if it diverged
-     * @param first see {@link SavedRuns.Whole#first}
+     * @param first see {@link RunResult#first}
      * @param obstacle why it has no key; else null
      * @param copy see {@link PublishedFiles#copy}
      */
@@ -133,10 +133,11 @@ public final class PublishedRuns {
                             .allMatch(this::measured);
         }
 
-        public SavedRuns.Whole whole(Subject subject) {
+        public RunResult whole(Subject subject) {
             History history = rows.isEmpty() ? null : new History(rows, subject);
-            return new SavedRuns.Whole(name, seconds, history, rows.isEmpty() ? "diverged" : null, null, revision)
-                    .withFirst(first);
+            return new RunResult(name, seconds, history, rows.isEmpty() ? "diverged" : null, null, revision)
+                    .with(RunResult::first)
+                    .to(first);
         }
     }
 
@@ -291,7 +292,7 @@ public final class PublishedRuns {
                 Integer.parseInt(last.get("revision")),
                 last.number("seconds"),
                 rows,
-                SavedRuns.GSON.fromJson(last.get(FIRST_ROUNDS), FirstRounds.class),
+                RunResult.GSON.fromJson(last.get(FIRST_ROUNDS), FirstRounds.class),
                 null,
                 data.length == 1 ? "" : data[1]);
     }
@@ -314,8 +315,7 @@ public final class PublishedRuns {
      * A run with these of its measurements. If these files have it under an old name that is as good as its key, it
      * keeps that name, and so replaces its line and stays verified.
      */
-    public Entry entry(
-            String name, StoredKey key, String data, String copy, SavedRuns.Whole run, List<Measurement> rows) {
+    public Entry entry(String name, StoredKey key, String data, String copy, RunResult run, List<Measurement> rows) {
         String stored = oldName(key)
                 .filter(OldKeys.Found::exact)
                 .map(OldKeys.Found::name)
@@ -464,7 +464,7 @@ public final class PublishedRuns {
                     List<Object> line =
                             row < last ? earlierLine(entry, entry.rows().get(row), metrics) : line(entry, metrics);
                     if (ownCode)
-                        line.add(row < last || entry.first() == null ? "" : SavedRuns.GSON.toJson(entry.first()));
+                        line.add(row < last || entry.first() == null ? "" : RunResult.GSON.toJson(entry.first()));
                     cells += filled(line);
                     if (counted) line.add(row == last && written == entries.size() ? Long.toString(cells) : "");
                     csv.printRecord(line);

@@ -67,7 +67,7 @@ public final class ReuseCheck {
     }
 
     /** A run that has just been computed, as it is stored. */
-    public SavedRuns.Whole computed(SavedRuns.Whole run) {
+    public RunResult computed(RunResult run) {
         return run.inBatch(batch);
     }
 
@@ -77,8 +77,7 @@ public final class ReuseCheck {
      * @param coversLess whether it is stored under a name that covers less than its key
      * @throws CancellationException if the thread is interrupted
      */
-    public Optional<Objection> objection(
-            Repeatable run, Set<String> ofCode, boolean coversLess, SavedRuns.Whole stored) {
+    public Optional<Objection> objection(Repeatable run, Set<String> ofCode, boolean coversLess, RunResult stored) {
         Set<String> pieces = new HashSet<>(ofCode);
         if (coversLess) pieces.add(LEFT_OUT);
         if (pieces.isEmpty()) return Optional.empty();

@@ -8,7 +8,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonPrimitive;
 import com.google.gson.JsonSerializer;
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.base.UserNotes;
 import grapevine.data.CsvTexts;
 import grapevine.data.Dataset;
@@ -73,9 +73,9 @@ public final class RunInputs {
         if (from.hasChecksum(checksum)) return setup;
         List<SourceInputs> saved = List.of(GSON.fromJson(run.get(NAME), SourceInputs[].class)),
                 left = new ArrayList<>(saved);
-        FromData data = Records.with(
-                from, "data", NestedSources.withRules(from.data(), one -> rules(one, left, !from.isProtected())));
-        Setup restored = setup.with("learning", data);
+        FromData data = Change.of(from, FromData::data)
+                .to(NestedSources.withRules(from.data(), one -> rules(one, left, !from.isProtected())));
+        Setup restored = setup.with(Setup::learning).to(data);
         try {
             SourceInputs first = saved.get(0);
             boolean same = new RunInputs(restored, Optional.of(data.source().load()))
@@ -93,7 +93,8 @@ public final class RunInputs {
     private static ReaderRules rules(Source source, List<SourceInputs> left, boolean lenient) {
         boolean next =
                 !left.isEmpty() && left.get(0).source().equals(source.getClass().getSimpleName());
-        return Records.with(Records.with(ReaderRules.USUAL, "lenient", lenient), "saved", next ? left.remove(0) : null);
+        return Change.of(Change.of(ReaderRules.USUAL, ReaderRules::lenient).to(lenient), ReaderRules::saved)
+                .to(next ? left.remove(0) : null);
     }
 
     private static JsonElement packed(long[] rows) {

@@ -16,6 +16,7 @@ import grapevine.lab.setup.FromData;
 import grapevine.lab.setup.Lineage;
 import grapevine.lab.setup.Setup;
 import grapevine.simulation.Observation;
+import grapevine.simulation.Training;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.Arrays;
@@ -89,12 +90,12 @@ public final class RunNoise {
 
     private static String ofSettings(Setup whole) {
         Setup setup = whole.unsaved()
-                .with("observation", new Observation())
-                .with(
-                        "trainWith",
-                        whole.training().trainWith().stream()
-                                .filter(option -> !(option instanceof StoppingRule))
-                                .toList());
+                .with(Setup::observation)
+                .to(new Observation())
+                .with(Training::trainWith)
+                .to(whole.training().trainWith().stream()
+                        .filter(option -> !(option instanceof StoppingRule))
+                        .toList());
         FromData from = (FromData) setup.learning();
         Dataset data = from.source().forSeed(setup.seed()).load();
         List<int[]> shares = from.shares(setup.topology().clients(), setup.centralized(), setup.streams());

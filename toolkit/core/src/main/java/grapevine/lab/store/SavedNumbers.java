@@ -35,7 +35,7 @@ public final class SavedNumbers {
 
     public static String text(double[][] rows) {
         return Arrays.stream(rows)
-                .map(SavedRuns.GSON::toJson)
+                .map(RunResult.GSON::toJson)
                 .collect(
                         Collectors.joining(",\n", "{\"revision\":" + Corrections.REVISION + ",\"rows\":[\n", "\n]}\n"));
     }
@@ -47,7 +47,7 @@ public final class SavedNumbers {
         String json = TextDecoder.text(file);
         Stored stored;
         try {
-            stored = SavedRuns.GSON.fromJson(
+            stored = RunResult.GSON.fromJson(
                     BARE_ROWS.matcher(json).lookingAt() ? "{\"rows\":" + json + "}" : json, Stored.class);
         } catch (JsonParseException | IllegalArgumentException e) {
             throw new IllegalArgumentException(damaged, e);

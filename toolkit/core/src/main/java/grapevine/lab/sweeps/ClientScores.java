@@ -1,5 +1,6 @@
 package grapevine.lab.sweeps;
 
+import grapevine.base.Change;
 import grapevine.base.Quoted;
 import grapevine.base.Records;
 import grapevine.core.Measurement;
@@ -38,7 +39,7 @@ final class ClientScores {
 
     /** Adds the rows of a run, and returns their number. */
     int add(SeedRuns cell, long seed) {
-        Setup setup = Records.with(cell.setup.get(), "seed", seed);
+        Setup setup = Change.of(cell.setup.get(), Setup::seed).to(seed);
         Measurement measured = cell.curves.get(seed).last();
         Measurement last = cell.with(Map.of(seed, cell.runs.get(seed)), asked.toArray(String[]::new))
                 .get(0)

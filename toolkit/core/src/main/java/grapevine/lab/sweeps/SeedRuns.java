@@ -53,7 +53,7 @@ public final class SeedRuns implements LatexTable.Entry, SeedAverages {
     public final Map<Long, String> failures = new LinkedHashMap<>(); // what diverged or failed, by seed
     public String outcome = "";
 
-    final Supplier<Setup> setup;
+    public final Supplier<Setup> setup;
     private final List<Long> planned;
     private final Map<Long, TargetSearch> derived = new HashMap<>();
 

@@ -70,7 +70,7 @@ public record RunFolder(Path path, Map<String, Object> factors) {
     static RunFolder ofRun(Path root, Word label, Setup setup, String data, Lineage lineage) {
         Map<String, Object> factors = new LinkedHashMap<>();
         List<Word> words = new ArrayList<>();
-        for (Choice choice : Choice.all(setup.unsaved().with("seed", 0L))) {
+        for (Choice choice : Choice.all(setup.unsaved().with(Setup::seed).to(0L))) {
             String text = FileContents.hidden(choice.label(), setup);
             boolean plain = choice.value() instanceof Number || choice.value() instanceof Boolean;
             factors.merge(choice.axis(), plain ? choice.value() : text, (one, next) -> one + ", " + next);

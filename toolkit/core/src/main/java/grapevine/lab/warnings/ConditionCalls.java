@@ -1,7 +1,7 @@
 package grapevine.lab.warnings;
 
 import ai.djl.ndarray.types.DataType;
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.channel.Availability;
 import grapevine.channel.Channel;
 import grapevine.core.Compression;
@@ -187,7 +187,8 @@ record ConditionCalls(Setup setup, ObservedRun run) {
     }
 
     private String unevenWeights() {
-        Mixing mixing = Records.with(setup.network().mixing(), "availability", new Availability());
+        Mixing mixing =
+                Change.of(setup.network().mixing(), Mixing::availability).to(new Availability());
         String uneven = "weights whose columns do not sum to 1";
         if (setup.timing().clocks() != null)
             return IntStream.range(1, setup.topology().clients())

@@ -1,6 +1,6 @@
 package grapevine.lab.warnings;
 
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.channel.Availability;
 import grapevine.core.ScheduledAttack;
 import grapevine.graph.Topology;
@@ -99,7 +99,8 @@ record DefenceWarnings(Setup setup, ObservedRun run) {
     /** The experiment's own graph is refused for this, but the graphs of a schedule may be sparser. */
     private Optional<String> tooFewRows() {
         if (setup.served() || setup.graphs() == null || setup.consensus() == null) return Optional.empty();
-        Mixing mixing = Records.with(setup.network().mixing(), "availability", new Availability());
+        Mixing mixing =
+                Change.of(setup.network().mixing(), Mixing::availability).to(new Availability());
         int most = IntStream.range(0, Setup.LOOK_AHEAD)
                 .mapToObj(t -> mixing.at(setup.streams(), t, 0).topology())
                 .flatMap(graph -> graph.neighbors().stream())

@@ -1,6 +1,6 @@
 package grapevine.lab.warnings;
 
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.channel.Availability;
 import grapevine.core.traits.PlainGossip;
 import grapevine.graph.LinearGossip;
@@ -54,7 +54,8 @@ final class DelayWarning {
     }
 
     private static boolean stable(Setup setup, double gamma, long k) {
-        Mixing mixing = Records.with(setup.network().mixing(), "availability", new Availability());
+        Mixing mixing =
+                Change.of(setup.network().mixing(), Mixing::availability).to(new Availability());
         MixingMatrix W = mixing.usual();
         if (W.topology().clients() == 1) return true;
         if (setup.graphs() == null && !mixing.byRound() && W.topology().clients() <= FEW && W.symmetric())

@@ -1,6 +1,6 @@
 package grapevine.lab.warnings;
 
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.channel.Availability;
 import grapevine.channel.Channel;
 import grapevine.channel.Timing;
@@ -99,7 +99,11 @@ final class IgnoredOptions {
         if (setup.graphs() != null && (pooled || !served)) calls.add("graphs(schedule)");
         Stream.of(
                         Text.changes(new Channel(), setup.channel()),
-                        Text.changes(pooled ? new Availability() : Records.with(away, "split", List.of()), away),
+                        Text.changes(
+                                pooled
+                                        ? new Availability()
+                                        : Change.of(away, Availability::split).to(List.of()),
+                                away),
                         Text.changes(
                                 (pooled ? timing.deadline(0).waitFor(0).buffer(0) : timing)
                                         .link(null)

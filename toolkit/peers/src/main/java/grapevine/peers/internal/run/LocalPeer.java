@@ -1,9 +1,9 @@
 package grapevine.peers.internal.run;
 
-import grapevine.PeerSetups;
 import grapevine.base.Records;
 import grapevine.core.NotFinite;
 import grapevine.lab.peers.PeerSetup;
+import grapevine.lab.peers.PeerSetups;
 import grapevine.peers.internal.wire.Contact;
 import grapevine.peers.internal.wire.CurveTransport;
 import grapevine.peers.internal.wire.KeyPair;

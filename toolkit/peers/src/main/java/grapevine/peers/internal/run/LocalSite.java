@@ -2,7 +2,6 @@ package grapevine.peers.internal.run;
 
 import static grapevine.base.Records.require;
 
-import grapevine.PeerSetups;
 import grapevine.base.Quoted;
 import grapevine.base.Records;
 import grapevine.base.files.HeldFiles;
@@ -10,6 +9,7 @@ import grapevine.data.Source;
 import grapevine.data.tables.loading.ReaderRules;
 import grapevine.lab.migration.OldData;
 import grapevine.lab.peers.PeerSetup;
+import grapevine.lab.peers.PeerSetups;
 import grapevine.metrics.ClientScores;
 import grapevine.peers.internal.run.PlanFile.Site;
 import grapevine.peers.internal.wire.KeyPair;

@@ -1,0 +1,18 @@
+package grapevine.lab.claims;
+
+import grapevine.base.stored.Persistent;
+import java.util.Locale;
+
+/** The constants of {@code Judgement.Role}, in their order. */
+@Persistent("saved judgements")
+public enum ClaimRole {
+    SYSTEM,
+    RIVAL,
+    CONTROL,
+    FLOOR;
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

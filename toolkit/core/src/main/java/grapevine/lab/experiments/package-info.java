@@ -1,0 +1,2 @@
+/** What an {@code Experiment} holds. */
+package grapevine.lab.experiments;

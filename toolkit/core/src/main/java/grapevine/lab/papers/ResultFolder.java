@@ -1,0 +1,229 @@
+package grapevine.lab.papers;
+
+import static grapevine.base.Records.require;
+
+import grapevine.base.Quoted;
+import grapevine.base.files.UserCache;
+import grapevine.base.files.WholeFile;
+import grapevine.charts.Scorecard;
+import grapevine.lab.code.Text;
+import grapevine.lab.report.FigureFolder;
+import grapevine.lab.report.RunPlan;
+import grapevine.lab.setup.Arguments;
+import grapevine.lab.store.PublishedRuns;
+import grapevine.lab.store.ReuseCheck;
+import grapevine.lab.store.SavedNumbers;
+import grapevine.lab.sweeps.SweepEstimate;
+import grapevine.lab.sweeps.SweepPlan;
+import grapevine.lab.sweeps.SweepSettings;
+import grapevine.lab.sweeps.SweepTrials;
+import grapevine.lab.trials.Job;
+import grapevine.lab.trials.RunPlaces;
+import grapevine.lab.verify.ScorecardCopy;
+import grapevine.lab.verify.Verification;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
+
+/** The inside of a {@code Reproduction}: saved runs and numbers, which are computed only if they are missing. */
+public final class ResultFolder {
+
+    public static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9.-]{0,80}");
+
+    private static final String SWEEP = ".runs.csv";
+
+    private static final String SEEDS = "GRAPEVINE_SEEDS";
+
+    private static final int HASH = 12; // hexadecimal digits
+
+    public final Path folder;
+
+    private final Path cache; // runs in progress; null: they are not kept
+
+    private final RunPlan plan = RunPlan.chosen(); // null: it computes
+
+    private final SweepEstimate estimate = new SweepEstimate();
+
+    private PublishedRuns published = new PublishedRuns(List.of());
+
+    private ResultFolder(Path folder, Path cache) {
+        this.folder = folder;
+        this.cache = cache;
+    }
+
+    /** The folder itself, whose results are shipped with a notebook. */
+    public static ResultFolder of(Path folder) {
+        return new ResultFolder(folder, cache(folder));
+    }
+
+    /** The results of this very folder in the user's cache. */
+    public static ResultFolder cached(Path folder) {
+        String hash = DigestUtils.sha256Hex(folder.toAbsolutePath().normalize().toString());
+        return new ResultFolder(cache(folder).resolve("paper-" + hash.substring(0, HASH)), cache(folder));
+    }
+
+    /** An empty one, which keeps nothing for later. */
+    public static ResultFolder temporary() {
+        try {
+            return new ResultFolder(Files.createTempDirectory("grapevine-results"), null);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Reproduction needs a temporary folder, got " + e, e);
+        }
+    }
+
+    /** A verification or an estimate works on a copy of the card. */
+    public Scorecard scorecard(String suffix, FigureFolder figures) {
+        Path file = folder.resolve("scorecard" + suffix + ".csv");
+        if (plan == null && Verification.current().isEmpty())
+            return figures == null ? new Scorecard(file) : new Scorecard(file, figures::scorecard);
+        ScorecardCopy copy = new ScorecardCopy(file);
+        Verification.current().ifPresent(verification -> verification.require(copy::difference));
+        return copy.card();
+    }
+
+    public static String name(Path folder) {
+        Path last = Arguments.required("Reproduction", folder)
+                .toAbsolutePath()
+                .normalize()
+                .getFileName();
+        require(last != null, "Reproduction(folder, scale) needs a folder with a name, got " + folder);
+        return last.toString();
+    }
+
+    /** Papers whose folders have the same name share it, which is safe for runs: they are found by all their settings. */
+    private static Path cache(Path folder) {
+        return UserCache.folder("reproductions").resolve(name(folder));
+    }
+
+    /** Takes the runs of a sweep that the folder has, computes the others, and adds them to the file of this name. */
+    public SweepTrials run(String name, SweepSettings sweep, int rounds) {
+        Path file = file(name, SWEEP);
+        RunPlaces places = sweep.places().with(RunPlaces::published).to(published());
+        SweepSettings reusing =
+                withChosenSeeds(sweep).with(SweepSettings::places).to(places);
+        if (plan != null) return estimate.add(plan, name, reusing, rounds);
+
+        ReuseCheck check = new ReuseCheck();
+        SweepPlan planned = SweepPlan.of(reusing, rounds);
+        SweepTrials trials = new SweepTrials(planned, check);
+        int read = trials.done();
+        if (Verification.current().isPresent()) return savedOnly(name, trials);
+        if (read < trials.size() && cache != null) {
+            RunPlaces saving = places.with(RunPlaces::file).to(created(cache).resolve(name + ".json"));
+            trials = new SweepTrials(planned.with(SweepPlan::places).to(saving), check);
+        }
+        trials.printNotes();
+        if (read < trials.size()) trials.run(); // else it would only draw a chart that nobody asked for
+
+        long unsavable = trials.entries(false).stream()
+                .filter(entry -> entry.key() == null)
+                .count();
+        if (cache != null && trials.succeeded() && (trials.done() - unsavable > read || !Files.exists(file))) {
+            created(folder);
+            PublishedRuns.addTo(
+                    file,
+                    trials.entries(true).stream()
+                            .filter(entry -> entry.key() != null)
+                            .toList());
+        }
+        return trials;
+    }
+
+    /** The sweep with its first seeds, if {@code run --seeds} has asked for fewer. */
+    private static SweepSettings withChosenSeeds(SweepSettings sweep) {
+        String most = System.getenv().getOrDefault(SEEDS, "");
+        if (most.isBlank()) return sweep;
+        require(most.matches("[1-9]\\d{0,8}"), SEEDS + " needs a number >= 1, got " + Quoted.of(most));
+        return sweep.seeds(
+                Arrays.stream(sweep.seeds()).limit(Integer.parseInt(most)).toArray());
+    }
+
+    /** For a verification, which computes only the runs that no file can hold. */
+    private SweepTrials savedOnly(String name, SweepTrials trials) {
+        for (Job job : trials.waiting())
+            require(job.publishedKey().name() == null, unsaved(job.name() + " of " + name));
+        if (trials.done() < trials.size()) trials.run();
+        return trials;
+    }
+
+    private String unsaved(String what) {
+        return "verify needs saved results, got none for " + Quoted.of(what) + " in " + folder
+                + "; its file is missing, or its settings or code have changed. Run the notebook to compute them";
+    }
+
+    public double[][] numbers(String name, Supplier<double[][]> compute) {
+        Path file = file(name, ".json");
+        Arguments.required("numbers", compute);
+        try {
+            if (Files.exists(file)) {
+                Verification.current()
+                        .ifPresent(it -> it.skip("they come from numbers(name, compute), and are no runs"));
+                return SavedNumbers.read(file);
+            }
+            require(Verification.current().isEmpty(), unsaved(name));
+            if (plan != null) {
+                plan.add(name, 0, 0, "numbers that come from no sweep");
+                throw new CancellationException("an estimate computes no numbers");
+            }
+            double[][] numbers = compute.get();
+            require(SavedNumbers.complete(numbers), "numbers(name, compute) needs rows of numbers, got null");
+            if (Thread.currentThread().isInterrupted()) return numbers; // they may be those of half a run
+            created(folder);
+            WholeFile.write(file, beside -> Files.writeString(beside, SavedNumbers.text(numbers)));
+            return numbers;
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "numbers(name, compute) needs a file that can be read and written, got " + file + ": " + e, e);
+        }
+    }
+
+    public double[][] numbers(String name, List<?> settings, Supplier<double[][]> compute) {
+        file(name, "");
+        String hash = DigestUtils.sha256Hex(Text.of(Arguments.required("numbers", settings)));
+        return numbers(name + "-" + hash.substring(0, HASH), compute);
+    }
+
+    private Path file(String name, String ending) {
+        require(
+                name != null && NAME.matcher(name).matches(),
+                "a saved result needs a name of lower-case letters, digits, dots and dashes, got "
+                        + Quoted.of(String.valueOf(name)));
+        return folder.resolve(name + ending);
+    }
+
+    /** The runs of the folder, which are parsed again only if a file has changed. */
+    private synchronized PublishedRuns published() {
+        List<Path> files = sweeps();
+        if (!published.isOf(files)) published = new PublishedRuns("Reproduction", files);
+        return published;
+    }
+
+    private List<Path> sweeps() {
+        if (!Files.isDirectory(folder)) return List.of();
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(file -> file.toString().endsWith(SWEEP))
+                    .sorted(Comparator.comparing(Path::toString))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException("Reproduction needs a folder that can be read, got " + folder + ": " + e, e);
+        }
+    }
+
+    private static Path created(Path folder) {
+        try {
+            return Files.createDirectories(folder);
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "Reproduction needs a folder that can be written, got " + folder + ": " + e, e);
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** What a picture says about the runs that it shows, so that they can be repeated. */
+package grapevine.lab.pictures;

@@ -1,0 +1,104 @@
+package grapevine.lab.sweeps;
+
+import grapevine.charts.Chart;
+import grapevine.charts.Live;
+import grapevine.core.measures.MetricTable;
+import grapevine.core.text.RoundText;
+import grapevine.lab.running.TestingHint;
+import grapevine.lab.runs.LiveRun;
+import grapevine.lab.runs.RunProgress;
+import grapevine.lab.trials.Job;
+import grapevine.lab.trials.Trials;
+import java.util.List;
+import java.util.Optional;
+
+/** The line and the growing chart of a sweep that runs. */
+final class SweepProgress implements Trials.Progress {
+    private final SweepTrials trials;
+    private Live live;
+    private TestingHint hint;
+    private int before; // runs that this call has not computed, apart from those in the file
+
+    private Chart last;
+    private boolean begun; // whether its progress has been shown
+
+    SweepProgress(SweepTrials trials) {
+        this.trials = trials;
+    }
+
+    void start() {
+        live = Live.start("", rounds(0), shown((long) trials.size() * trials.plan.rounds()));
+        live.position(this::runsDone); // a cluster does not tell the rounds
+        hint = new TestingHint();
+        before = trials.done() - trials.store.taken();
+    }
+
+    @Override
+    public void afterRound(Trials.Group cell, Job job, int round, LiveRun run) {
+        expect();
+        int rounds = trials.plan.rounds();
+        String setting = trials.whole.row(((Cell) cell).scores),
+                testing = run.countedIn(hint).text();
+        live.position(
+                () -> RoundText.of(round, job.rounds()) + " · run " + (trials.done() + 1) + " of " + trials.size());
+        live.update(
+                rounds((int) ((long) round * rounds / Math.max(1, job.rounds()))),
+                job.name() + RunProgress.deviceNote(List.of(run)) + testing,
+                () -> {
+                    begun = true;
+                    if (job.tunes() && run.recorded().rows().size() <= 2)
+                        return last; // most have only a start and an end
+                    last = new SweepCharts(trials.whole, Optional.empty(), () -> "")
+                            .growing(setting, job.name(), run.recorded(), rounds);
+                    return last;
+                });
+    }
+
+    @Override
+    public void answered(Job job) {
+        expect();
+        if (trials.begun()) live.update(rounds(0), job.name(), () -> last = chart());
+    }
+
+    void finish() {
+        expect();
+        Chart shown = last = chart();
+        live.position(this::ended);
+        if (shown != null || begun) live.finish(rounds(0), runsDone() + hint.text(), () -> shown);
+    }
+
+    /** That of the results so far, or else of the last run. */
+    private Chart chart() {
+        return trials.whole
+                .histories()
+                .findFirst()
+                .map(run -> trials.charts(trials.whole).main(MetricTable.mainMetric(run.metrics())))
+                .orElse(last);
+    }
+
+    private String runsDone() {
+        return trials.done() + " of " + trials.size() + " runs";
+    }
+
+    /** The rounds of the reported runs, which a budget of bytes may have ended early. */
+    private String ended() {
+        if (trials.done() < trials.size()) return "stopped";
+        return RoundText.ended(
+                trials.whole.histories().mapToInt(history -> history.last().round()), trials.plan.rounds());
+    }
+
+    /** Counts runs found in the file as done before. */
+    private void expect() {
+        live.expect(
+                shown((long) (before + trials.store.taken()) * trials.plan.rounds()),
+                shown((long) trials.size() * trials.plan.rounds()));
+    }
+
+    private int rounds(int running) {
+        return shown((long) trials.done() * trials.plan.rounds() + running);
+    }
+
+    private static int shown(long number) {
+        return (int) Math.min(Integer.MAX_VALUE, number);
+    }
+}
