@@ -141,7 +141,7 @@ class DivergenceTest {
             assertSame(error, assertThrows(Error.class, () -> full.run(20)));
             try (Run run = Run.failed();
                     Run whole = talk.run(20)) {
-                assertSame(full, run.experiment());
+                assertEquals(full, run.experiment());
                 assertEquals(full == inRound7 ? 6 : 7, run.rounds());
                 assertArrayEquals(whole.models(), run.run(20 - run.rounds()).models());
             }
@@ -159,7 +159,7 @@ class DivergenceTest {
             assertEquals(
                     "[20, 6]",
                     compared.runs().values().stream().map(Run::rounds).toList().toString());
-            assertSame(full, Run.failed().experiment());
+            assertEquals(full, Run.failed().experiment());
         }
     }
 

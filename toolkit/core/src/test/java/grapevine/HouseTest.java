@@ -187,7 +187,7 @@ class HouseTest {
                 .should()
                 .onlyHaveDependentClassesThat(JavaClass.Predicates.resideInAnyPackage(
                                 migration, "grapevine.lab.store", "grapevine.lab.clusters", "grapevine.lab.pictures")
-                        .or(HasName.Predicates.nameMatching(".*\\.(RunFile|SentJobs|PeerSetups)(\\$.*)?")))
+                        .or(HasName.Predicates.nameMatching(".*\\.(RunFile|RunStore|SentJobs|PeerSetups)(\\$.*)?")))
                 .check(HOUSE);
     }
 

@@ -133,7 +133,7 @@ class StoredTypesTest {
                 .replace("grapevine.SavedRuns$Whole;", "grapevine.lab.store.RunResult;")
                 .replace("grapevine.SavedRuns$Failure;", "grapevine.lab.store.RunResult$Failure;")
                 .replace("; Whole measured", "; RunResult measured")
-                .replace("; Experiment experiment;", "; Setup experiment;")
+                .replace("; Experiment experiment", "; Setup experiment")
                 .replace("; Trial trial;", "; Object trial;");
     }
 
