@@ -43,12 +43,20 @@ public final class Parallel {
      * that share an operation wait for the slowest, which another process may have interrupted.
      */
     public static void alone(String engine, long numbers, Runnable work) {
-        if (!concurrent(engine) || numbers >= LARGE) work.run();
-        else
-            keepingThreads(() -> {
-                oneThread();
-                work.run();
-            });
+        Runnable end = beginAlone(engine, numbers);
+        try {
+            work.run();
+        } finally {
+            end.run();
+        }
+    }
+
+    /** Sets the threads as {@link #alone} does, until the returned action is run. */
+    public static Runnable beginAlone(String engine, long numbers) {
+        if (!concurrent(engine) || numbers >= LARGE) return () -> {};
+        int threads = JniUtils.getNumThreads();
+        oneThread();
+        return () -> JniUtils.setNumThreads(threads);
     }
 
     private static void onWorkers(int jobs, int workers, IntConsumer job) {

@@ -1,11 +1,7 @@
 package grapevine.simulation;
 
-import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
-import ai.djl.ndarray.types.DataType;
 import com.google.gson.JsonElement;
-import grapevine.base.AppendOnlyList;
-import grapevine.base.Records;
 import grapevine.checkpoint.Checkpoint;
 import grapevine.checkpoint.CheckpointWriter;
 import grapevine.checkpoint.RunState;
@@ -16,52 +12,36 @@ import grapevine.core.Measurement;
 import grapevine.core.Metric;
 import grapevine.core.Snapshot;
 import grapevine.core.Task;
-import grapevine.core.evaluation.TestSample;
-import grapevine.core.measures.CrashedClients;
-import grapevine.core.measures.MetricTable;
 import grapevine.core.measures.Thresholds;
-import grapevine.core.text.ColumnNames;
 import grapevine.core.traits.ReceivedMessage;
-import grapevine.machine.Parallel;
-import grapevine.machine.fusion.SparseRows;
-import grapevine.simulation.links.RoundOutcome;
-import grapevine.simulation.local.PrivacyLedger;
 import grapevine.simulation.local.PrivacyRules;
 import grapevine.simulation.plan.RunPlan;
 import grapevine.simulation.rounds.Draws;
 import grapevine.simulation.rounds.Execution;
 import grapevine.simulation.rounds.Handover;
 import grapevine.simulation.rounds.MemoryCheck;
-import grapevine.simulation.rounds.MetricValues;
 import grapevine.simulation.rounds.MissingOperations;
 import grapevine.simulation.rounds.PairwiseRounds;
+import grapevine.simulation.rounds.PendingRound;
 import grapevine.simulation.rounds.ProtocolRounds;
 import grapevine.simulation.rounds.RunDetails;
 import grapevine.simulation.rounds.Snapshots;
-import grapevine.simulation.rounds.Survivors;
 import grapevine.simulation.rounds.SynchronousRounds;
 import grapevine.simulation.rounds.TraceLimits;
-import grapevine.simulation.state.AlgorithmUsage;
-import grapevine.simulation.state.Rows;
 import java.lang.ref.Cleaner;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
-import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
 /**
- * A run in progress: advances the clients round by round, and measures them.
+ * A run in progress. {@code runRound} shows the whole of a round.
  *
  * @param <S> the algorithm's state
  */
@@ -76,15 +56,8 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
     private final Execution<S> execution;
     private final Draws draws;
     private final MemoryCheck memory;
-    private final Set<String> checkedNames = new HashSet<>();
-    private final MetricValues metricValues = new MetricValues();
-    private final Map<String, Boolean> testing = new HashMap<>(); // whether a metric counts as testing
-    private AppendOnlyList<Measurement> history = new AppendOnlyList<>();
-    private Measurement latest;
-    private Measurement full; // the same on the whole test set; null until it is asked for
+    private final Measurements measurements;
     private boolean open = true;
-    private double seconds;
-    private double testingSeconds, otherSeconds; // since it was created
     private int loggedSince; // the round
 
     private Simulation(Plan chosen, Algorithm<S> algorithm, float[] initialModel, boolean rounds) {
@@ -103,6 +76,7 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
                 ? new SynchronousRounds<>(plan, algorithm, base, initialModel)
                 : new PairwiseRounds<>(plan, algorithm, base, initialModel);
         draws = new Draws(chosen.observation().draws(), base);
+        measurements = new Measurements(chosen, execution, draws);
         checkMetrics();
         memory.allocated(execution);
     }
@@ -237,7 +211,7 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
         boolean[] stopped = {false};
         run(
                 () -> {
-                    boolean looks = execution.round() == start || execution.round() == end || measured();
+                    boolean looks = execution.round() == start || execution.round() == end || measurements.hasCurrent();
                     stopped[0] = looks && stops.test(latest());
                     return !stopped[0] && execution.round() < end;
                 },
@@ -249,23 +223,52 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
     private void run(BooleanSupplier more, long budget, IntConsumer afterRound) {
         requireOpen();
         try {
-            alone(() -> rounds(more, budget, afterRound));
+            execution.alone(() -> {
+                measurements.recordIfDue();
+                while (more.getAsBoolean() && runRound(budget)) afterRound.accept(execution.round());
+            });
         } catch (RuntimeException | Error e) {
             requireInterrupt(e);
         }
     }
 
-    /** Gives tensor operations several threads only if models are large. */
-    private void alone(Runnable work) {
-        Parallel.alone(plan.engine(), execution.state().models().size(), work);
-    }
+    /**
+     * Does one round, of all clients or of the pair whose exchange ends next. If a step fails or the thread is interrupted,
+     * the round is taken back.
+     *
+     * @param budget the bytes that all clients together may have sent after it
+     * @return false if the round was taken back, since it would exceed the budget
+     */
+    private boolean runRound(long budget) {
+        PrivacyRules.checkRounds(plan);
+        memory.beforeRound(execution);
+        long start = System.nanoTime();
 
-    private void rounds(BooleanSupplier more, long budget, IntConsumer afterRound) {
-        measureWhenDue();
-        while (more.getAsBoolean() && step(budget)) {
-            measureWhenDue();
-            afterRound.accept(execution.round());
+        // 1. Decide who takes part.
+        try (PendingRound round = execution.nextRound()) {
+            // 2. Run the algorithm's steps: gradients and messages.
+            round.runSteps();
+
+            // 3. Check the new state, and the options against what the algorithm has used.
+            round.check();
+
+            // 4. Commit the round, or take it back.
+            if (round.bytes() > budget - execution.traffic().bytes) {
+                round.postpone();
+                return false;
+            }
+            round.commit();
+
+            // 5. Count its messages, bytes and time.
+            round.count();
+        } finally {
+            measurements.countRound(System.nanoTime() - start);
         }
+        execution.trace().warnIfEndsAt(execution.round() - 1);
+
+        // 6. Measure the clients, if that is due.
+        measurements.afterRound();
+        return true;
     }
 
     /** Accepts an exception on an interrupted thread as an early end; throws all others again. */
@@ -277,32 +280,6 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
         Thread.currentThread().interrupt();
     }
 
-    /** Does one round; if the thread is interrupted before its end, changes nothing and returns false. */
-    private boolean step(long budget) {
-        PrivacyRules.checkRounds(plan);
-        memory.beforeRound(execution);
-        long start = System.nanoTime();
-        boolean whole = false;
-        try {
-            whole = execution.advance(budget);
-            if (whole) {
-                execution.trace().warnIfEndsAt(execution.round() - 1);
-                draws.look(execution.round(), execution.state().models());
-                latest = null;
-            }
-        } catch (RuntimeException | Error e) {
-            requireInterrupt(e);
-        }
-        double taken = (System.nanoTime() - start) * 1e-9;
-        seconds += taken;
-        otherSeconds += taken;
-        return whole;
-    }
-
-    private void measureWhenDue() {
-        if (chosen.observation().due(execution.round()) && !measured()) history.add(latest());
-    }
-
     @Override
     protected Execution<S> execution() {
         return execution;
@@ -310,218 +287,64 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
 
     /** The execution was changed from outside. */
     void changed() {
-        latest = null;
+        measurements.forgetLatest();
     }
 
     /** The execution has got the state of real peers, whose rounds have taken so many seconds. */
     void observed(double total) {
-        seconds = total;
-        latest = null;
-        draws.look(execution.round(), execution.state().models());
-        measureWhenDue();
-    }
-
-    private boolean measured() {
-        return history.last() != null && history.last().round() == execution.round();
+        measurements.seconds = total;
+        measurements.afterRound();
     }
 
     /** The current measurement, on the sample of the test set if there is one. */
     public Measurement latest() {
         requireOpen();
-        if (latest != null) return latest;
-        full = null;
-        try {
-            int sample = TestSample.use(plan.task(), true);
-            Map<String, double[]> values = measureAll(true);
-            if (sample > 0) values.put(TestSample.SIZE, new double[] {sample});
-            latest = measurement(values);
-        } finally {
-            TestSample.use(plan.task(), false);
-        }
-        return latest;
+        return measurements.latest();
     }
 
     /** The current measurement on the whole test set. */
     public Measurement latestFull() {
-        if (!TestSample.usedIn(latest())) return latest;
-        if (full == null) full = measurement(measureAll(false));
-        return full;
+        requireOpen();
+        return measurements.latestFull();
     }
 
-    /** The time that testing for the history has taken since the simulation was created. */
-    public double testingSeconds() {
-        return testingSeconds;
+    /** The measurements that were due, without a new one. */
+    public History recorded() {
+        return measurements.recorded();
     }
 
-    /** The same for its rounds and its other metrics. */
-    public double otherSeconds() {
-        return otherSeconds;
-    }
-
-    private Measurement measurement(Map<String, double[]> values) {
-        if (checkedNames.addAll(values.keySet())) ColumnNames.checkMetrics(values);
-        CrashedClients crashed = crashed();
-        return new Measurement(
-                execution.round(),
-                execution.traffic().messages,
-                execution.traffic().bytes,
-                seconds,
-                execution.time(),
-                values,
-                crashed == null ? null : Survivors.locate(plan.honest(), crashed, values, metricValues.notPerClient()));
-    }
-
-    /** Null if no honest client has crashed. A fork's availability holds only once it has done a round. */
-    private CrashedClients crashed() {
-        return atFork(execution.round()) && measured()
-                ? history.last().crashed()
-                : Survivors.crashed(plan, execution.round(), execution.time());
-    }
-
-    private boolean atFork(int round) {
-        return chosen.subject().changes().stream().anyMatch(change -> change.round() == round);
+    /** All measurements that were due, and a current one. */
+    public History history() {
+        if (!measurements.hasCurrent()) requireOpen();
+        return measurements.history();
     }
 
     /** Whether a measurement since the last fork does not say who had crashed, although somebody had, and so counts these too. */
     public boolean outdated(Measurement row) {
-        return row.crashed() == null
-                && !atFork(row.round())
-                && Survivors.crashed(plan, row.round(), row.time()) != null;
+        return measurements.outdated(row);
     }
 
-    /** What the run has spent; empty unless it promises privacy. */
-    public Optional<PrivacyLedger> privacy() {
-        return execution.ledger();
+    /** The time that testing for the history has taken since the simulation was created. */
+    public double testingSeconds() {
+        return measurements.testingSeconds;
     }
 
-    private Map<String, double[]> measureAll(boolean timed) {
-        Map<String, double[]> values = measure(chosen.observation().metric(), timed);
-        execution.ledger().ifPresent(spent -> values.putAll(measure(List.of(spent), timed)));
-        if (plan.mixing().graphs() instanceof ProtocolRounds protocol)
-            values.putAll(protocol.measure(execution.round(), execution.traffic().bytes));
-        execution.clock().measure(execution.round()).forEach(values::putIfAbsent);
-        return values;
+    /** The same for its rounds and its other metrics. */
+    public double otherSeconds() {
+        return measurements.otherSeconds;
     }
 
     /** Measures one metric now, without adding it to the history. */
     @Override
     public Map<String, double[]> measure(Metric metric) {
         requireOpen();
-        return measure(List.of(metric), false);
-    }
-
-    private Snapshot snapshot() {
-        Snapshot honest = new Snapshots<>(execution).of(draws.all());
-        CrashedClients crashed = crashed();
-        if (crashed == null || crashed.clients().isEmpty()) return honest;
-        return honest.withSurvivors(
-                new Snapshots<>(execution).of(draws.all(), Survivors.among(plan.honest(), crashed)));
-    }
-
-    private Map<String, double[]> measure(List<Metric> metrics, boolean timed) {
-        Map<String, double[]> values = new LinkedHashMap<>();
-        execution.reading(scope -> {
-            draws.lend(scope);
-            try {
-                Snapshot snapshot = snapshot();
-                new Snapshots<>(execution).poolStatistics(snapshot.survivors());
-                metrics.forEach(metric -> metric.check(snapshot));
-                alone(() -> metrics.forEach(metric -> {
-                    long start = System.nanoTime();
-                    Map<String, double[]> measured = metricValues.measure(metric, snapshot);
-                    values.putAll(measured);
-                    if (timed) count((System.nanoTime() - start) * 1e-9, measured.keySet());
-                }));
-            } finally {
-                draws.takeBack();
-            }
-        });
-        return values;
-    }
-
-    private void count(double taken, Set<String> metrics) {
-        if (metrics.stream().anyMatch(name -> testing.computeIfAbsent(name, MetricTable::isTestScore)))
-            testingSeconds += taken;
-        else otherSeconds += taken;
-    }
-
-    /** The measurements that were due, without a new one. */
-    public History recorded() {
-        return new History(history.copy(), chosen.subject());
-    }
-
-    /** All measurements that were due, and a current one. */
-    public History history() {
-        return measured() ? recorded() : new History(history.copyWith(latest()), chosen.subject());
+        return measurements.measure(List.of(metric), false);
     }
 
     /** The models of each round that is kept as a draw, the oldest first, shape (draws, n, d). */
     public double[][][] draws() {
         requireOpen();
-        return draws.all().stream().map(Simulation::rows).toArray(double[][][]::new);
-    }
-
-    /** X, shape (n, d), as numbers. */
-    public double[][] models() {
-        requireOpen();
-        Rows.requireOnHeap(
-                "models()", execution.state().models(), "model(client) gives one client's, and model() the mean");
-        try (NDManager scope = base.newSubManager()) {
-            return rows(Rows.view(execution.state().models(), scope));
-        }
-    }
-
-    /** The rows of an array that is computed from the honest clients, as numbers. */
-    public double[][] models(Function<Snapshot, NDArray> array) {
-        return read(honest -> rows(array.apply(honest)));
-    }
-
-    /** The mean model of the honest clients that have not crashed, d numbers. */
-    public float[] meanModel() {
-        return copy(Snapshot::meanModel);
-    }
-
-    /** The model that a client uses itself, d numbers. */
-    public float[] model(int client) {
-        if (client < 0 || client >= plan.clients())
-            throw new IllegalArgumentException(
-                    "model(client) needs a client in 0 .. " + (plan.clients() - 1) + ", got " + client);
-        return copy(honest -> personalModel(client));
-    }
-
-    /** Copies an array to the heap during a measurement, which frees all that was made for it. */
-    private float[] copy(Function<Snapshot, NDArray> array) {
-        return read(
-                honest -> array.apply(honest).toType(DataType.FLOAT32, false).toFloatArray());
-    }
-
-    private static double[][] rows(NDArray X) {
-        double[] flat = Rows.doubles(X);
-        int n = (int) X.getShape().get(0), d = flat.length / n;
-        double[][] rows = new double[n][d];
-        for (int i = 0; i < n; i++) System.arraycopy(flat, i * d, rows[i], 0, d);
-        return rows;
-    }
-
-    /**
-     * Shows a function the components of the algorithm's state, and the optimizer's buffers if there are any. It must not
-     * change the arrays; what it computes from them is freed when it returns.
-     */
-    public <T> T state(Function<Map<String, Object>, T> look) {
-        requireOpen();
-        Map<String, Object> parts = Records.components(execution.state());
-        if (execution.buffers().save() != null)
-            parts.put("optimizerBuffers", execution.buffers().save());
-        try (NDManager scope = base.newSubManager()) {
-            parts.replaceAll((name, value) -> {
-                if (!(value instanceof NDArray array)) return value;
-                NDArray view =
-                        SparseRows.of(array).isPresent() ? Rows.view(array, scope) : array.reshape(array.getShape());
-                view.attach(scope);
-                return view;
-            });
-            return look.apply(parts);
-        }
+        return draws.all().stream().map(RunDetails::rows).toArray(double[][][]::new);
     }
 
     /** From the next round on, keeps copies of the messages of the last round. */
@@ -538,42 +361,6 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
         return execution.log().filter(log -> execution.round() > loggedSince).map(log -> log.to(client));
     }
 
-    /**
-     * The positions, among a client's training examples, of those behind each gradient that it took in the last round; none
-     * unless that round was {@linkplain #logMessages logged}.
-     */
-    public List<int[]> batches(int client) {
-        requireOpen();
-        return execution.log().map(log -> log.batchesOf(client)).orElse(List.of());
-    }
-
-    /** Whether each client took part in the last round of a synchronous run; before the first, none did. */
-    public boolean[] participated() {
-        if (execution.round() == 0) return new boolean[plan.clients()];
-        RoundOutcome last = RoundOutcome.of(plan, execution.round() - 1);
-        return Rows.mask(plan.clients(), last::present);
-    }
-
-    /** What the algorithm has used of the rounds since this simulation was created, which the toolkit needs for its warnings. */
-    public AlgorithmUsage usage() {
-        requireOpen();
-        return execution.usage().usage();
-    }
-
-    public Task task() {
-        return plan.task();
-    }
-
-    /** The number of rounds done. */
-    public int round() {
-        return execution.round();
-    }
-
-    /** The gradients that algorithms asked for, one per example, since the simulation was created; it is not saved. */
-    public long gradients() {
-        return execution.gradients();
-    }
-
     /** Everything that the rest of the run depends on; must be written before the run continues. */
     public CheckpointWriter checkpoint(JsonElement experiment) {
         requireOpen();
@@ -583,8 +370,8 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
                 execution.round(),
                 execution.traffic().messages,
                 execution.traffic().bytes,
-                seconds,
-                history.copy(),
+                measurements.seconds,
+                measurements.rows(),
                 state);
     }
 
@@ -609,14 +396,7 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
             draws.restore(there.draws());
         }
         PrivacyRules.warnOfRounds(plan);
-        goOnAfter(saved.seconds(), saved.history());
-    }
-
-    private void goOnAfter(double taken, List<Measurement> rows) {
-        seconds = taken;
-        history = new AppendOnlyList<>();
-        rows.forEach(history::add);
-        latest = null;
+        measurements.restore(saved.history(), saved.seconds());
         loggedSince = execution.round();
     }
 
@@ -648,33 +428,16 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
         List<String> notes = Handover.of(other.execution, execution);
         if (!draws.continueFrom(other.draws, execution.round()))
             notes.add("The draws of earlier rounds are missing, as far as the first run has not kept them.");
-        goOnAfter(other.seconds, other.history.copy());
+        measurements.restore(other.measurements.rows(), other.measurements.seconds);
+        loggedSince = execution.round();
         return notes;
     }
 
     /** Ends the history with the current measurement of another run, and this run's metrics that the other lacks. */
     public void markFork(Simulation<?> other) {
-        Measurement theirs =
-                other.measured() && !other.outdated(other.history.last()) ? other.history.last() : other.latest();
-        endHistoryWith(theirs); // which says who has crashed
-        Map<String, double[]> values = new LinkedHashMap<>(theirs.values());
-        latest().values().forEach(values::putIfAbsent);
-        Measurement both = Records.with(theirs, "values", values);
-        if (theirs.crashed() != null && latest().crashed() != null) {
-            Map<String, List<Integer>> positions =
-                    new LinkedHashMap<>(latest().crashed().positions());
-            positions.keySet().removeAll(theirs.values().keySet());
-            positions.putAll(theirs.crashed().positions());
-            both = Records.with(both, "crashed", theirs.crashed().at(positions));
-        }
-        endHistoryWith(both);
-    }
-
-    private void endHistoryWith(Measurement now) {
-        List<Measurement> rows = history.copy();
-        history = new AppendOnlyList<>();
-        rows.stream().filter(row -> row.round() < execution.round()).forEach(history::add);
-        history.add(now);
+        requireOpen();
+        other.requireOpen();
+        measurements.markFork(other.measurements);
     }
 
     /** Frees the native memory of the run now, instead of when it is garbage collected. */
@@ -685,7 +448,8 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
         cleanable.clean();
     }
 
-    private void requireOpen() {
+    @Override
+    protected void requireOpen() {
         if (!open)
             throw new IllegalStateException(
                     "a run needs to be open, got one that was closed; make it again with experiment.run(rounds)");

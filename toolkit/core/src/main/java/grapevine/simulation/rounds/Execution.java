@@ -14,6 +14,7 @@ import grapevine.core.NotFinite;
 import grapevine.core.networks.NetworkTask;
 import grapevine.core.traits.Activity;
 import grapevine.core.traits.CommonStart;
+import grapevine.machine.Parallel;
 import grapevine.machine.Windows;
 import grapevine.machine.fusion.SparseRows;
 import grapevine.simulation.clients.ClientRun;
@@ -56,8 +57,8 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Holds the state of a run, and advances it round by round. A round that is interrupted or fails has no effect: the state
- * stays that of the last complete round.
+ * Holds the state of a run between two rounds. Only a {@link PendingRound} that is committed changes it, so a round that is
+ * interrupted or fails has no effect.
  *
  * @param <S> the algorithm's state
  */
@@ -151,8 +152,8 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
                 : plan.task().start(here, plan.streams().of("start"));
     }
 
-    /** Does one more round, unless all clients would then have sent more bytes. If it fails, nothing has changed. */
-    public abstract boolean advance(long budget);
+    /** Decides who takes part in the next round. */
+    public abstract PendingRound nextRound();
 
     /** The virtual time at which the last round ended. */
     public abstract double time();
@@ -212,12 +213,17 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
     }
 
     /** Lets a round take effect, in which some clients keep what they have computed. */
-    final void commit(S next, LocalRound local, IntPredicate keeping) {
+    final void accept(S next, LocalRound local, IntPredicate keeping) {
         local.directions().keep(keeping);
         local.memory().commit(keeping);
         ledger.ifPresent(spent -> spent.charge(local));
         state = next;
         round++;
+    }
+
+    /** Runs work in which tensor operations get several threads only if the models are large. */
+    public final void alone(Runnable work) {
+        Parallel.alone(plan.engine(), state.models().size(), work);
     }
 
     /** A manager for temporary arrays, which the caller closes. */

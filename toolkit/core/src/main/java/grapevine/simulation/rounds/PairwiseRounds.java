@@ -252,19 +252,54 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
     }
 
     @Override
-    public boolean advance(long budget) {
+    public PendingRound nextRound() {
         if (forgotten)
             for (Events.Event event : events.begun()) if (!begun.containsKey(event.clients()[0])) begun(event);
         forgotten = false;
-        Events.Event event = events.next();
-        int[] clients = event.clients();
-        Meeting early = begun.get(clients[0]);
-        if (early != null && early.finite && early.sent.bytes > budget - traffic.bytes) return false;
-        try (Meeting meeting = early != null ? begun.remove(clients[0]) : new Meeting(event).compute(null)) {
-            countGradients(meeting.local);
+        return new Pending(events.next());
+    }
+
+    /** The event that ends next. */
+    private final class Pending implements PendingRound {
+        private final Events.Event event;
+        private final int[] clients;
+        private final boolean early; // whether its steps ran when it began
+        private Optional<Meeting> steps = Optional.empty(); // as long as this round has to free them
+
+        Pending(Events.Event event) {
+            this.event = event;
+            clients = event.clients();
+            early = begun.containsKey(clients[0]);
+        }
+
+        @Override
+        public void runSteps() {
+            steps = Optional.of(early ? begun.remove(clients[0]) : new Meeting(event).compute(null));
+        }
+
+        @Override
+        public void check() {
+            Meeting meeting = steps.orElseThrow();
             if (!meeting.finite) throw diverged(event);
             requireAlike(meeting.before, meeting.after);
-            if (meeting.sent.bytes > budget - traffic.bytes) return false;
+        }
+
+        @Override
+        public long bytes() {
+            return steps.orElseThrow().sent.bytes;
+        }
+
+        /** An exchange that has begun goes on. */
+        @Override
+        public void postpone() {
+            if (!early) return;
+            begun.put(clients[0], steps.orElseThrow());
+            steps = Optional.empty();
+        }
+
+        @Override
+        public void commit() {
+            Meeting meeting = steps.orElseThrow();
             write(meeting.after, clients);
             meeting.exchange.ifPresent(exchange -> {
                 exchange.commit();
@@ -272,9 +307,20 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
             });
             meeting.logged.ifPresent(MessageLog.Page::end);
             events.happened();
-            commit(state(), meeting.local, client -> true);
-            traffic.add(meeting.sent, meeting.durations.busy);
-            return true;
+            accept(state(), meeting.local, client -> true);
+        }
+
+        @Override
+        public void count() {
+            steps.ifPresent(meeting -> traffic.add(meeting.sent, meeting.durations.busy));
+        }
+
+        @Override
+        public void close() {
+            steps.ifPresent(meeting -> {
+                countGradients(meeting.local);
+                meeting.close();
+            });
         }
     }
 

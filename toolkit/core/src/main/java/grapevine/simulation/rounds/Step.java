@@ -62,7 +62,6 @@ public final class Step extends LocalStep implements Round, UploadEffects, Serve
 
     /** The algorithm's new state, with all that was recorded computed. */
     <S extends Record> S computed(S made) {
-
         messages.endedWith(made);
         messages.reading.end(made);
         if (!fusion.records()) return made;

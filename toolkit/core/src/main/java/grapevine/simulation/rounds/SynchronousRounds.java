@@ -77,94 +77,122 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
     }
 
     @Override
-    public boolean advance(long budget) {
+    public PendingRound nextRound() {
         if (clock.begin(round(), time)) forgetActivity();
-        Ending ending;
-        while ((ending = attempt(decide(round()), budget)) == Ending.OTHER_CLIENTS) forgetActivity();
-        return ending == Ending.DONE;
+        return new Pending();
     }
 
-    private enum Ending {
-        DONE,
-        OVER_BUDGET,
-        /** The time that the clients have taken shows that others take part, so the round is decided again. */
-        OTHER_CLIENTS
-    }
+    /** A round of all clients that are present. */
+    private final class Pending implements PendingRound {
+        private RoundOutcome outcome;
+        private Optional<Cohort> cohort; // the clients whose rows the algorithm gets, unless it gets all
+        private Optional<MessageLog.Page> page = Optional.empty();
+        private Runnable restoreThreads = () -> {};
+        private long start; // nanoseconds
+        private Work work;
+        private Durations durations;
 
-    private Ending attempt(RoundOutcome outcome, long budget) {
-        Optional<Cohort> cohort = cohorts.cohort(outcome, plan.clients(), memory.store, this::equalModels)
-                .filter(any -> !sharesInTransit());
-        Ending[] ending = new Ending[1];
-        Runnable work = () -> ending[0] = advance(outcome, cohort, budget);
-        long start = System.nanoTime();
-        if (cohort.isEmpty()) work.run();
-        else
-            Parallel.alone(
-                    plan.engine(),
-                    cohort.get().clients().length * state().models().size(1),
-                    work);
-        if (cohort.isEmpty() && ending[0] == Ending.DONE) absentTime.countRound(System.nanoTime() - start, outcome);
-        return ending[0];
+        Pending() {
+            choose();
+        }
+
+        private void choose() {
+            outcome = decide(round());
+            cohort = cohorts.cohort(outcome, plan.clients(), memory.store, SynchronousRounds.this::equalModels)
+                    .filter(any -> !sharesInTransit());
+        }
+
+        /** If the time that the clients have taken shows that others take part, the round is decided and done again. */
+        @Override
+        public void runSteps() {
+            while (!attempt()) {
+                close();
+                forgetActivity();
+                choose();
+            }
+            countGradients(work.local);
+        }
+
+        private boolean attempt() {
+            start = System.nanoTime();
+            cohort.ifPresent(some -> restoreThreads = Parallel.beginAlone(
+                    plan.engine(), some.clients().length * state().models().size(1)));
+            page = newPage();
+            work = new Work(outcome, cohort, page, Optional.empty());
+            return clock.confirms(work.sent, work.local);
+        }
+
+        @Override
+        public void check() {
+            options.check(work.last, work.local, !outcome.unanswered(), state());
+            if (!calls.finite(work.after, work.last)) throw diverged(outcome, cohort, work.local.clients());
+            // What the network sends beside the algorithm's messages follows from a round that has passed.
+            protocol.ifPresent(own -> own.recount(round(), work.sent));
+            clock.addMissed(work.sent);
+        }
+
+        @Override
+        public long bytes() {
+            return work.sent.bytes;
+        }
+
+        @Override
+        public void commit() {
+            int t = round();
+            durations = new Durations(plan, work.local.clients());
+            double duration = protocol.isPresent()
+                    ? protocol.get().duration(t, work.sent)
+                    : new RoundDuration(plan, t, durations, trace)
+                            .of(work.local, work.sent, !(algorithm instanceof SendsNothing));
+            protocol.ifPresent(own -> own.warnIfStopped(t));
+            NDArray before = state().models();
+            accept(nextState(), work.local, outcome::present);
+            work.exchange.commit();
+            page.ifPresent(MessageLog.Page::end);
+            usage().endRound();
+            for (RoundMemory each : memory.all()) each.end(t);
+            time = clock.end(duration);
+            clock.commit(before, traffic);
+        }
+
+        /** The state of all clients. The server of an algorithm in phases gives all of them the weights that it shares. */
+        private S nextState() {
+            if (cohort.isEmpty()) writable.clear();
+            S all = cohort.map(some -> work.local.memory().sharesAll() ? state() : merged(some, work))
+                    .orElse(work.after);
+            return work.local
+                    .memory()
+                    .shared()
+                    .map(weights -> States.changed(all, (name, X) -> weights.in((NDArray) X)))
+                    .orElse(all);
+        }
+
+        @Override
+        public void count() {
+            if (!work.sent.toDropouts.isEmpty())
+                for (int client : outcome.dropouts()) traffic.addJob(client, 0, work.sent.toDropouts);
+            turnout.count(outcome);
+            traffic.add(work.sent, plan.mixing().timeline().selects() ? new double[0] : durations.busy);
+            peer().ifPresent(real -> traffic.replace(real.messagesSent(), real.bytesSent(), null));
+            if (cohort.isEmpty()) absentTime.countRound(System.nanoTime() - start, outcome);
+        }
+
+        @Override
+        public void close() {
+            try {
+                memory.all().forEach(RoundMemory::cancel);
+                page.ifPresent(MessageLog.Page::close);
+                page = Optional.empty();
+                freeRound();
+            } finally {
+                restoreThreads.run();
+                restoreThreads = () -> {};
+            }
+        }
     }
 
     private boolean equalModels() {
         return (fromServer.isPresent() && fromServer.get() == state().models()) || Windows.equalRows(state().models());
-    }
-
-    /** @param cohort the clients whose rows the algorithm gets, unless it gets all */
-    private Ending advance(RoundOutcome outcome, Optional<Cohort> cohort, long budget) {
-        Optional<MessageLog.Page> page = newPage();
-        try {
-            Work work = new Work(outcome, cohort, page, Optional.empty());
-            if (!clock.confirms(work.sent, work.local)) return Ending.OTHER_CLIENTS;
-            countGradients(work.local);
-            options.check(work.last, work.local, !outcome.unanswered(), state());
-            if (!calls.finite(work.after, work.last)) throw diverged(outcome, cohort, work.local.clients());
-            protocol.ifPresent(own -> own.recount(round(), work.sent));
-            clock.addMissed(work.sent);
-
-            if (work.sent.bytes > budget - traffic.bytes) return Ending.OVER_BUDGET;
-            end(work, cohort, page);
-            return Ending.DONE;
-        } finally {
-            memory.all().forEach(RoundMemory::cancel);
-            page.ifPresent(MessageLog.Page::close);
-            freeRound();
-        }
-    }
-
-    /** Lets a round take effect. */
-    private void end(Work work, Optional<Cohort> cohort, Optional<MessageLog.Page> page) {
-        int t = round();
-        LocalRound local = work.local;
-        Durations durations = new Durations(plan, local.clients());
-        double duration = protocol.isPresent()
-                ? protocol.get().duration(t, work.sent)
-                : new RoundDuration(plan, t, durations, trace)
-                        .of(local, work.sent, !(algorithm instanceof SendsNothing));
-        protocol.ifPresent(own -> own.warnIfStopped(t));
-
-        if (cohort.isEmpty()) writable.clear();
-        S all = cohort.map(some -> local.memory().sharesAll() ? state() : merged(some, work))
-                .orElse(work.after);
-        // The server of an algorithm in phases gives all clients the weights that it shares.
-        S next = local.memory()
-                .shared()
-                .map(weights -> States.changed(all, (name, X) -> weights.in((NDArray) X)))
-                .orElse(all);
-        NDArray before = state().models();
-        commit(next, local, work.local.outcome()::present);
-        work.exchange.commit();
-        page.ifPresent(MessageLog.Page::end);
-        usage().endRound();
-        for (RoundMemory each : memory.all()) each.end(t);
-        time = clock.end(duration);
-        clock.commit(before, traffic);
-        if (!work.sent.toDropouts.isEmpty())
-            for (int client : local.outcome().dropouts()) traffic.addJob(client, 0, work.sent.toDropouts);
-        turnout.count(local.outcome());
-        traffic.add(work.sent, plan.mixing().timeline().selects() ? new double[0] : durations.busy);
-        peer().ifPresent(real -> traffic.replace(real.messagesSent(), real.bytesSent(), null));
     }
 
     /** A real peer cannot repeat the round to find the cause, since that would send its messages again. */

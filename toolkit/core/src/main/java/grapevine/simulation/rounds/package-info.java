@@ -5,6 +5,6 @@
  * when a clock rings. Both give it a {@code Step} as its round. With a server, a separable algorithm gets only the rows
  * of the round's {@code Cohort}, and its arrays are {@code SparseRows} between rounds.
  *
- * <p>Read first: {@link grapevine.simulation.rounds.Execution}.
+ * <p>Read first: {@link grapevine.simulation.rounds.PendingRound}, whose methods {@code Simulation.runRound} calls in turn.
  */
 package grapevine.simulation.rounds;
