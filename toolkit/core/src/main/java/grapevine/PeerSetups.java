@@ -163,8 +163,9 @@ public final class PeerSetups {
     }
 
     private static boolean scalesBySite(Object part) {
-        return (part instanceof Csv csv && csv.scaleBySite())
-                || (part instanceof TableSource table && table.scaleBySite())
+        return (part instanceof Csv csv && csv.choices().columns().scaleBySite())
+                || (part instanceof TableSource table
+                        && table.choices().columns().scaleBySite())
                 || part instanceof SiteScaling;
     }
 

@@ -208,7 +208,7 @@ class StartFromTest {
                 List.of("a", "b"),
                 rows,
                 rows,
-                Metadata.NONE.with("labelSpace", new LabelSpace(LabelSpace.Kind.MULTI_LABEL, names))));
+                Metadata.NONE.with(Metadata::labelSpace).to(new LabelSpace(LabelSpace.Kind.MULTI_LABEL, names))));
         var model = on.apply(List.of("red", "round")).model("linear").run(2).model();
         var start = on.apply(List.of("round", "soft"))
                 .startFrom(model.save(file))

@@ -17,6 +17,7 @@ import grapevine.data.Digits;
 import grapevine.data.FirstExamples;
 import grapevine.data.Samples;
 import grapevine.data.Source;
+import grapevine.data.tables.Metadata;
 import grapevine.fixtures.NotebookCells;
 import grapevine.fixtures.SmallDataFiles;
 import grapevine.lab.verify.NudgedFeatures;
@@ -282,7 +283,7 @@ class VerificationTest {
             if (k % all.train().width() % 100 == 0)
                 features[k] = k < all.train().width() ? 1 : (float) (3e-7 * rounding.nextGaussian());
         Samples train = new Samples(features, all.train().labels());
-        var metadata = all.metadata().with("pretrained", "a checksum");
+        var metadata = all.metadata().with(Metadata::pretrained).to("a checksum");
         Dataset data = new Dataset(all.name(), all.shape(), all.classes(), train, all.test(), metadata);
         return Sweep.of(base.data(data))
                 .algorithm("SGD", e -> e.gossipSgd(0.003))

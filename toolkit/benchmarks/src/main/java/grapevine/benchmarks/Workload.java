@@ -4,7 +4,6 @@ import grapevine.algorithms.EuclideanAdam;
 import grapevine.algorithms.GossipSgd;
 import grapevine.algorithms.GradientTracking;
 import grapevine.algorithms.KlAdam;
-import grapevine.base.Records;
 import grapevine.channel.Timing;
 import grapevine.core.Algorithm;
 import grapevine.core.Task;
@@ -80,8 +79,9 @@ record Workload(Algorithm<?> algorithm, Task task, Timing timing) {
         Plan plan = new Plan(algorithm, MixingMatrix.metropolis(Topology.ring(task.clients())), task, engine);
         Training training = new Training(batch, 1, new ConstantRate(), Double.POSITIVE_INFINITY, false);
         Observation nothing = new Observation(Integer.MAX_VALUE, List.of(), null);
-        Plan quiet = Records.with(Records.with(plan, "training", training), "observation", nothing);
-        return Simulation.of(Records.with(quiet, "timing", timing));
+        Plan quiet =
+                plan.with(Plan::training).to(training).with(Plan::observation).to(nothing);
+        return Simulation.of(quiet.with(Plan::timing).to(timing));
     }
 
     /** Makes noise for a model, given by name: 1x28x28 for models without convolutions, else 3x32x32. */

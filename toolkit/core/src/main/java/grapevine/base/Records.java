@@ -1,5 +1,7 @@
 package grapevine.base;
 
+import grapevine.base.stored.Inlined;
+import grapevine.base.stored.StoredComponents;
 import grapevine.base.stored.Transient;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
@@ -21,7 +23,14 @@ public final class Records {
         }
     };
 
-    private record Form(String[] names, Method[] accessors, Constructor<?> constructor, List<String> transients) {
+    /** @param groups for each component, its record if that is {@link Inlined}, or else null */
+    private record Form(
+            String[] names,
+            Method[] accessors,
+            List<Class<? extends Record>> groups,
+            Constructor<?> constructor,
+            List<String> order,
+            List<String> transients) {
         static Form of(Class<?> type) {
             RecordComponent[] components = type.getRecordComponents();
             Class<?>[] types =
@@ -35,11 +44,16 @@ public final class Records {
                 for (Method accessor : accessors) accessor.setAccessible(true);
                 String[] names =
                         Arrays.stream(components).map(RecordComponent::getName).toArray(String[]::new);
+                List<Class<? extends Record>> groups = Arrays.stream(components)
+                        .<Class<? extends Record>>map(component -> component.isAnnotationPresent(Inlined.class)
+                                ? component.getType().asSubclass(Record.class)
+                                : null)
+                        .toList();
                 List<String> transients = Arrays.stream(components)
                         .filter(component -> component.isAnnotationPresent(Transient.class))
                         .map(RecordComponent::getName)
                         .toList();
-                return new Form(names, accessors, constructor, transients);
+                return new Form(names, accessors, groups, constructor, StoredComponents.order(type), transients);
             } catch (NoSuchMethodException e) {
                 throw new IllegalStateException("Bug: " + type + " cannot be made", e);
             }
@@ -48,7 +62,7 @@ public final class Records {
 
     private Records() {}
 
-    /** The components by name, in their order. */
+    /** The components by name, in their order; for an {@link Inlined} one, its own. */
     public static Map<String, Object> components(Record made) {
         Map<String, Object> values = withTransients(made);
         FORMS.get(made.getClass()).transients().forEach(values::remove);
@@ -59,15 +73,20 @@ public final class Records {
     public static Map<String, Object> withTransients(Record made) {
         Form form = FORMS.get(made.getClass());
         Map<String, Object> values = new LinkedHashMap<>();
+        for (String name : form.order()) values.put(name, null);
         try {
-            for (int k = 0; k < form.names().length; k++) values.put(form.names()[k], form.accessors()[k].invoke(made));
+            for (int k = 0; k < form.names().length; k++) {
+                Object value = form.accessors()[k].invoke(made);
+                if (form.groups().get(k) == null) values.put(form.names()[k], value);
+                else values.putAll(withTransients((Record) value));
+            }
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("Bug: cannot read " + made.getClass(), e);
         }
         return values;
     }
 
-    /** A copy of the record with another value of one component. */
+    /** A copy of the record with another value of a component whose name is data. Otherwise see {@link Change}. */
     public static <R extends Record> R with(R made, String component, Object value) {
         Map<String, Object> values = withTransients(made);
         if (!values.containsKey(component))
@@ -103,9 +122,14 @@ public final class Records {
     /** Creates a record from its components; exceptions of its constructor are passed on. */
     public static <R extends Record> R rebuild(Class<R> type, Map<String, ?> values) {
         Form form = FORMS.get(type);
+        Object[] arguments = new Object[form.names().length];
+        Arrays.setAll(
+                arguments,
+                k -> form.groups().get(k) == null
+                        ? values.get(form.names()[k])
+                        : rebuild(form.groups().get(k), values));
         try {
-            return type.cast(form.constructor()
-                    .newInstance(Arrays.stream(form.names()).map(values::get).toArray()));
+            return type.cast(form.constructor().newInstance(arguments));
         } catch (InvocationTargetException e) {
             if (e.getCause() instanceof RuntimeException cause) throw cause;
             throw new IllegalStateException("Bug: " + type + " cannot be made", e);

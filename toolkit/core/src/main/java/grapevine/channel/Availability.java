@@ -2,7 +2,7 @@ package grapevine.channel;
 
 import static grapevine.base.Records.require;
 
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.base.stored.Added;
 import grapevine.channel.files.Intervals;
 import grapevine.core.RandomStreams;
@@ -84,12 +84,12 @@ public record Availability(
 
     /** In each round, each client leaves with probability q. A server does not foresee that, and draws no replacement. */
     public Availability churn(double q) {
-        return Records.with(this, "churn", q);
+        return Change.of(this, Availability::churn).to(q);
     }
 
     /** Clients that leave are away for this many rounds. */
     public Availability away(int rounds) {
-        return Records.with(this, "away", rounds);
+        return Change.of(this, Availability::away).to(rounds);
     }
 
     /**
@@ -102,17 +102,17 @@ public record Availability(
      * do not mention crashes, since their file has only the means.
      */
     public Availability crash(int round, int... clients) {
-        return Records.with(this, "crash", more(crash, new Crash(round, list(clients))));
+        return Change.of(this, Availability::crash).to(more(crash, new Crash(round, list(clients))));
     }
 
     /** In the rounds {@code from}, ..., {@code to - 1}, no messages pass between these clients and the others. */
     public Availability split(int from, int to, int... clients) {
-        return Records.with(this, "split", more(split, new Split(from, to, list(clients))));
+        return Change.of(this, Availability::split).to(more(split, new Split(from, to, list(clients))));
     }
 
     /** Clients are online only when this trace says so; {@code null}: always. Churn and crashes apply as well. */
     public Availability trace(AvailabilityTrace online) {
-        return Records.with(this, "trace", online);
+        return Change.of(this, Availability::trace).to(online);
     }
 
     private static List<Integer> list(int... clients) {

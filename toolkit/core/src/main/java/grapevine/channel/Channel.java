@@ -2,7 +2,7 @@ package grapevine.channel;
 
 import static grapevine.base.Records.require;
 
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.base.stored.Added;
 import grapevine.core.Compression;
 import java.util.Locale;
@@ -88,32 +88,32 @@ public record Channel(
 
     /** Drops each message with probability q. */
     public Channel drop(double q) {
-        return Records.with(this, "drop", q);
+        return Change.of(this, Channel::drop).to(q);
     }
 
     /** Delivers each message twice with probability q. */
     public Channel duplicate(double q) {
-        return Records.with(this, "duplicate", q);
+        return Change.of(this, Channel::duplicate).to(q);
     }
 
     /** Delivers each message after its successor with probability q. */
     public Channel reorder(double q) {
-        return Records.with(this, "reorder", q);
+        return Change.of(this, Channel::reorder).to(q);
     }
 
     /** Flips a bit of each message with probability q. */
     public Channel flipBits(double q) {
-        return Records.with(this, "flipBits", q);
+        return Change.of(this, Channel::flipBits).to(q);
     }
 
     /** Corrupts each message with probability q: one number becomes NaN. */
     public Channel corrupt(double q) {
-        return Records.with(this, "corrupt", q);
+        return Change.of(this, Channel::corrupt).to(q);
     }
 
     /** Whether receivers recognise damaged messages and drop them. */
     public Channel checksums(boolean used) {
-        return Records.with(this, "checksums", used);
+        return Change.of(this, Channel::checksums).to(used);
     }
 
     /**
@@ -125,7 +125,7 @@ public record Channel(
      * the exact optimum if their steps are small enough, and {@code PushSum} still finds the mean.
      */
     public Channel staleness(int rounds) {
-        return Records.with(this, "staleness", rounds);
+        return Change.of(this, Channel::staleness).to(rounds);
     }
 
     /**
@@ -138,7 +138,7 @@ public record Channel(
      * changing links.
      */
     public Channel delay(int rounds) {
-        return Records.with(this, "delay", rounds);
+        return Change.of(this, Channel::delay).to(rounds);
     }
 
     /**
@@ -149,7 +149,7 @@ public record Channel(
      * grapevine.core.MessageReference reference}.
      */
     public Channel compress(Compression compression) {
-        return Records.with(this, "compress", compression);
+        return Change.of(this, Channel::compress).to(compression);
     }
 
     /**
@@ -168,7 +168,7 @@ public record Channel(
      * them. The server adds the updates of uploaded weights to its own, and not to that copy.
      */
     public Channel compressAnswers(Compression compression) {
-        return Records.with(this, "compressAnswers", compression);
+        return Change.of(this, Channel::compressAnswers).to(compression);
     }
 
     /**
@@ -183,18 +183,20 @@ public record Channel(
      * CHOCO's step instead. Messages to chosen clients go straight to their receivers.
      */
     public Channel allReduce(boolean used) {
-        return Records.with(this, "allReduce", used);
+        return Change.of(this, Channel::allReduce).to(used);
     }
 
     /** Links carry this many bytes per unit of virtual time, so that rounds with smaller messages are shorter. */
     public Channel bandwidth(double bytes) {
-        return Records.with(Records.with(this, "bandwidths", null), "bandwidth", bytes);
+        return Change.of(Change.of(this, Channel::bandwidths).to(null), Channel::bandwidth)
+                .to(bytes);
     }
 
     /** Each link carries its own number of bytes per unit of virtual time. This replaces an earlier bandwidth. */
     public Channel bandwidth(LinkMatrix bandwidths) {
         require(bandwidths != null, "bandwidth(matrix) needs a matrix, got null");
-        return Records.with(bandwidth(Double.POSITIVE_INFINITY), "bandwidths", bandwidths);
+        return Change.of(bandwidth(Double.POSITIVE_INFINITY), Channel::bandwidths)
+                .to(bandwidths);
     }
 
     /**
@@ -205,13 +207,14 @@ public record Channel(
      * ModestProtocol} takes only one bandwidth for all.
      */
     public Channel download(double bytes) {
-        return Records.with(Records.with(this, "downloads", null), "download", bytes);
+        return Change.of(Change.of(this, Channel::downloads).to(null), Channel::download)
+                .to(bytes);
     }
 
     /** Each client receives its own number of bytes per unit of virtual time, and {@code bandwidth} limits only what it sends. */
     public Channel download(LinkMatrix downloads) {
         require(downloads != null, "download(matrix) needs a matrix, got null");
-        return Records.with(download(0), "downloads", downloads);
+        return Change.of(download(0), Channel::downloads).to(downloads);
     }
 
     /** Whether every message arrives as it was sent, once and in order. */

@@ -1,5 +1,6 @@
 package grapevine.channel;
 
+import grapevine.base.Change;
 import grapevine.base.Records;
 import grapevine.base.stored.Added;
 import grapevine.core.RandomStreams;
@@ -58,22 +59,22 @@ public record Timing(
 
     /** Clients exchange in pairs whenever a clock rings; {@code null}: synchronous rounds. */
     public Timing clocks(Clocks other) {
-        return Records.with(this, "clocks", other);
+        return Change.of(this, Timing::clocks).to(other);
     }
 
     /** How long a client takes for one gradient, such as {@code new ExponentialTime(1)}. */
     public Timing compute(Times law) {
-        return Records.with(this, "compute", law);
+        return Change.of(this, Timing::compute).to(law);
     }
 
     /** How long one exchange over a link takes. */
     public Timing link(Times law) {
-        return Records.with(this, "link", law);
+        return Change.of(this, Timing::link).to(law);
     }
 
     /** Two clients exchange only if one of them has moved further than this since its last exchange. */
     public Timing trigger(double distance) {
-        return Records.with(this, "trigger", distance);
+        return Change.of(this, Timing::trigger).to(distance);
     }
 
     /**
@@ -89,12 +90,12 @@ public record Timing(
      * without compression need this only once.
      */
     public Timing deadline(double time) {
-        return Records.with(this, "deadline", time);
+        return Change.of(this, Timing::deadline).to(time);
     }
 
     /** A server takes the first so many uploads of a round: {@code federated(100, 13).timing(t -> t.waitFor(10))}. */
     public Timing waitFor(int uploads) {
-        return Records.with(this, "waitFor", uploads);
+        return Change.of(this, Timing::waitFor).to(uploads);
     }
 
     /**
@@ -111,7 +112,7 @@ public record Timing(
      * shareModel()}, and upload updates.
      */
     public Timing buffer(int uploads) {
-        return Records.with(this, "buffer", uploads);
+        return Change.of(this, Timing::buffer).to(uploads);
     }
 
     /** Rejects durations for clients that the graph does not have. */

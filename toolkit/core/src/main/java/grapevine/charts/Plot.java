@@ -2,6 +2,7 @@ package grapevine.charts;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.Component;
 import grapevine.charts.tidy.DataColumn;
 import grapevine.charts.tidy.Layer;
 import grapevine.charts.tidy.PlotKind;
@@ -49,7 +50,10 @@ public sealed class Plot implements Drawable permits SweepPlot {
     }
 
     private static Plot ofLayers(List<Layer> layers) {
-        return new Plot(PlotRoles.of("", List.of(), false), PlotOptions.NONE.with("layers", layers), Optional.empty());
+        return new Plot(
+                PlotRoles.of("", List.of(), false),
+                PlotOptions.NONE.with(PlotOptions::layers).to(layers),
+                Optional.empty());
     }
 
     /**
@@ -165,10 +169,10 @@ public sealed class Plot implements Drawable permits SweepPlot {
         TableMapping.requireColumn(options.layers(), call, column);
     }
 
-    private Plot role(String call, String... columns) {
+    private Plot role(String call, Component<PlotRoles, List<String>> role, String... columns) {
         require(columns != null && columns.length > 0, call + "(columns) needs a column, got none");
         for (String column : columns) requireColumn(call + "(columns)", column);
-        return with(roles.with(call + "s", List.of(columns)), options, band);
+        return with(roles.with(role).to(List.of(columns)), options, band);
     }
 
     /**
@@ -176,17 +180,17 @@ public sealed class Plot implements Drawable permits SweepPlot {
      * many different numbers shades dots, or the cells of a heat map.
      */
     public Plot colour(String... columns) {
-        return role("colour", columns);
+        return role("colour", PlotRoles::colours, columns);
     }
 
     /** Gives each value of a column its own panel. Of two columns, the first makes the rows. */
     public Plot panel(String... columns) {
-        return role("panel", columns);
+        return role("panel", PlotRoles::panels, columns);
     }
 
     /** Writes the values of these columns beside each dot, or into the legend of a sweep's curves. */
     public Plot label(String... columns) {
-        return role("label", columns);
+        return role("label", PlotRoles::labels, columns);
     }
 
     /**
@@ -242,7 +246,7 @@ public sealed class Plot implements Drawable permits SweepPlot {
                 call + " needs a table or arrays, got a sweep; band(band) chooses its interval");
         List<Layer> layers = new ArrayList<>(options.layers());
         layers.add(change.apply(layers.remove(layers.size() - 1)));
-        return with(options.with("layers", List.copyOf(layers)));
+        return with(options.with(PlotOptions::layers).to(List.copyOf(layers)));
     }
 
     /**
@@ -320,7 +324,7 @@ public sealed class Plot implements Drawable permits SweepPlot {
     /** Gives a histogram or a density exactly this many bins, from its lowest to its highest number. */
     public Plot bins(int count) {
         require(count >= 1 && count <= 1000, "bins(count) needs 1 to 1,000 bins, got " + count);
-        return with(options.with("bins", count));
+        return with(options.with(PlotOptions::bins).to(count));
     }
 
     /**

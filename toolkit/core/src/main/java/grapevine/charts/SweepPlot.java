@@ -50,7 +50,7 @@ public final class SweepPlot extends Plot {
                 !kind.hasBins(),
                 kind.call
                         + " needs one column, got a plot of a sweep; Plot.of(results.clients(), \"accuracy\") has one");
-        return with(roles, options.with("kind", Optional.of(kind)), band);
+        return with(roles, options.with(PlotOptions::kind).to(Optional.of(kind)), band);
     }
 
     /** Gives each value of a column its own colour; those of further columns differ in dashes and symbols. */
@@ -97,15 +97,18 @@ public final class SweepPlot extends Plot {
 
     /** Shows only the final scores, also against the bytes or the time, which otherwise give curves. */
     public SweepPlot last() {
-        return with(roles.with("curves", false).with("rounds", List.of()), options, band);
+        return with(
+                roles.with(PlotRoles::curves).to(false).with(PlotRoles::rounds).to(List.of()), options, band);
     }
 
     /** Shows the scores after these rounds instead of the last. Drawing rejects a round that was not measured. */
     public SweepPlot at(int... rounds) {
         require(rounds != null && rounds.length > 0, "at(rounds) needs a round, got none");
         return with(
-                roles.with("curves", false)
-                        .with("rounds", Arrays.stream(rounds).distinct().boxed().toList()),
+                roles.with(PlotRoles::curves)
+                        .to(false)
+                        .with(PlotRoles::rounds)
+                        .to(Arrays.stream(rounds).distinct().boxed().toList()),
                 options,
                 band);
     }
@@ -118,7 +121,7 @@ public final class SweepPlot extends Plot {
      */
     public SweepPlot against(String baseline) {
         return with(
-                roles.with("baseline", data.find("against(baseline)", baseline)),
+                roles.with(PlotRoles::baseline).to(data.find("against(baseline)", baseline)),
                 options,
                 band.or(() -> Optional.of(Band.CONFIDENCE)));
     }

@@ -7,6 +7,7 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParseException;
+import grapevine.base.Change;
 import grapevine.base.Records;
 import grapevine.base.files.LfsPointer;
 import grapevine.base.stored.Persistent;
@@ -97,7 +98,7 @@ public record Checkpoint(
                         + " of format " + head.grapevineRun() + "; run the experiment again, or use the Grapevine"
                         + " that saved it");
             if (head.body() == null || !head.body().possible()) throw damaged(file, null);
-            return Records.with(head.body(), "file", file);
+            return Change.of(head.body(), Checkpoint::file).to(file);
         } catch (ZipException | EOFException | JsonParseException e) {
             throw damaged(file, e);
         }

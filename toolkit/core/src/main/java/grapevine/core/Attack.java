@@ -55,23 +55,24 @@ public interface Attack {
      * that sends only updates or gradients.
      */
     default Attack onModels() {
-        return ScheduledAttack.with(ScheduledAttack.of(this), "models", true);
+        return ScheduledAttack.with(ScheduledAttack.of(this), ScheduledAttack::models)
+                .to(true);
     }
 
     /** The same attack by these clients, instead of those that the seed draws. */
     default Attack by(int... clients) {
         Records.require(clients != null && clients.length > 0, "by(clients) needs a client, got none");
-        return ScheduledAttack.with(
-                this, "clients", Arrays.stream(clients).boxed().toList());
+        return ScheduledAttack.with(this, ScheduledAttack::clients)
+                .to(Arrays.stream(clients).boxed().toList());
     }
 
     /** The same attack from this round on, counted from 0: so many honest rounds come first. */
     default Attack fromRound(int round) {
-        return ScheduledAttack.with(this, "from", round);
+        return ScheduledAttack.with(this, ScheduledAttack::from).to(round);
     }
 
     /** The same attack, which ends before this round. */
     default Attack untilRound(int round) {
-        return ScheduledAttack.with(this, "until", round);
+        return ScheduledAttack.with(this, ScheduledAttack::until).to(round);
     }
 }

@@ -1,6 +1,8 @@
 package grapevine.core;
 
 import ai.djl.ndarray.NDArray;
+import grapevine.base.Change;
+import grapevine.base.Component;
 import grapevine.base.Records;
 import grapevine.base.stored.Added;
 import grapevine.graph.RoundContext;
@@ -40,15 +42,19 @@ public record ScheduledAttack(Attack attack, List<Integer> clients, int from, in
                 : new ScheduledAttack(attack, List.of(), 0, Integer.MAX_VALUE, false);
     }
 
-    static Attack with(Attack attack, String component, Object value) {
-        ScheduledAttack changed = Records.with(of(attack), component, value);
-        Attack simplest = changed.clients.isEmpty() && !changed.timed() && !changed.models ? changed.attack : changed;
-        return attack instanceof OnUpdates ? simplest.onUpdates() : simplest;
+    /** The attack with another part of its schedule, in its simplest form. */
+    static <T> Change<Attack, T> with(Attack attack, Component<ScheduledAttack, T> component) {
+        return value -> {
+            ScheduledAttack changed = Change.of(of(attack), component).to(value);
+            Attack simplest =
+                    changed.clients.isEmpty() && !changed.timed() && !changed.models ? changed.attack : changed;
+            return attack instanceof OnUpdates ? simplest.onUpdates() : simplest;
+        };
     }
 
     @Override
     public Attack onUpdates() {
-        return new OnUpdates(with(this, "models", false));
+        return new OnUpdates(with(this, ScheduledAttack::models).to(false));
     }
 
     /** Whether there are rounds without the attack. */

@@ -1,23 +1,33 @@
 package grapevine.data;
 
+import static grapevine.data.TableSources.and;
+import static grapevine.data.TableSources.given;
+import static grapevine.data.TableSources.plus;
+import static grapevine.data.TableSources.selected;
+
+import grapevine.base.Change;
 import grapevine.base.Records;
 import grapevine.base.files.FileNames;
 import grapevine.base.stored.Added;
+import grapevine.base.stored.Inlined;
+import grapevine.base.stored.StoredOrder;
 import grapevine.base.stored.Transient;
 import grapevine.data.io.Memory;
 import grapevine.data.io.Reading;
 import grapevine.data.privacy.RowWise;
-import grapevine.data.tables.CellEdits;
 import grapevine.data.tables.CellEdits.GapMark;
 import grapevine.data.tables.CellEdits.Replacement;
 import grapevine.data.tables.CellEdits.Rescaling;
 import grapevine.data.tables.CellFormat;
+import grapevine.data.tables.ColumnChoices;
 import grapevine.data.tables.Dialect;
-import grapevine.data.tables.RowChoices;
-import grapevine.data.tables.SettledDoubts;
 import grapevine.data.tables.SettledDoubts.RowMatch;
 import grapevine.data.tables.SourceInputs;
+import grapevine.data.tables.SplitChoices;
+import grapevine.data.tables.TableChoices;
+import grapevine.data.tables.TableCorrections;
 import grapevine.data.tables.TableOptions;
+import grapevine.data.tables.loading.FileChoices;
 import grapevine.data.tables.loading.ReaderRules;
 import grapevine.data.tables.loading.SiteFiles;
 import java.io.IOException;
@@ -45,78 +55,26 @@ import org.apache.commons.io.IOUtils;
  * @param file the file, or a folder with files for each client
  * @param label the name of the column of labels; null if there is none
  * @param seed of the split into training and test rows
- * @param words columns of words, even if they look like numbers or missing values
- * @param leaveOut columns that are not used
- * @param fillMissing whether features may be missing: empty fields, NA, N/A, NaN, null, ? and the like
- * @param keep columns that are features, even if they look like row numbers
- * @param missing further marks for a missing value
  * @param target whether the labels are classes or numbers
- * @param clients the column that names the client of each row, or null
  * @param test the test rows; null: a random fifth
- * @param decimal the decimal mark; null: inferred
- * @param dayFirst the order of day and month; null: inferred
- * @param separator between cells; null: inferred
- * @param charset the character encoding; null: inferred
- * @param header whether the first row names the columns; null: unless columns are given
- * @param columns the names of all columns; empty: those in the file
- * @param skipLines the number of lines above the table; null: inferred
- * @param quotes whether quotes enclose cells; null: inferred
- * @param sheet the sheet of a workbook; null: inferred
- * @param files patterns that choose the files of a folder; empty: its tables
- * @param pairs whether a name such as east_test.csv marks the test rows of a site
- * @param replace cells that are replaced
- * @param missingIn marks for a missing value in single columns
- * @param rescale numbers that are converted to another unit
- * @param dropUnlabelled whether rows without a label are left out
- * @param holdOutLatest the columns of time, if the latest rows are for testing; otherwise empty
- * @param holdOutLastRows whether the last rows of the table are for testing
- * @param holdOutGroups the column whose values are held out whole, or null
  * @param window how several rows make an example; null if each is one
- * @param splitBy the column that marks training and test rows, or null
- * @param select the only columns that may be features; empty: all
- * @param scaleBySite whether each site's numbers are standardised by its own training rows
- * @param asWritten columns whose cells mean what they say, however odd they look
- * @param dropRows rows that are left out
- * @param holdOutRandom whether the test rows are drawn one by one, even if rows belong to people or follow each other in time
+ * @param choices what the other methods have said about the columns, the cells and the test rows
+ * @param fileChoices what they have said about the files
  * @param rules set by Grapevine when it opens a stored run whose data it would now read otherwise
  */
+@StoredOrder(
+        always = "file label seed words leaveOut fillMissing",
+        then = "keep missing target clients test decimal dayFirst separator charset header columns skipLines quotes"
+                + " sheet files pairs " + TableSources.LAST_STORED)
 public record Csv(
         Path file,
         String label,
         long seed,
-        List<String> words,
-        List<String> leaveOut,
-        boolean fillMissing,
-        @Added("[]") List<String> keep,
-        @Added("[]") List<String> missing,
         @Added("\"AUTO\"") Target target,
-        @Added String clients,
         @Added Path test,
-        @Added String decimal,
-        @Added Boolean dayFirst,
-        @Added String separator,
-        @Added String charset,
-        @Added Boolean header,
-        @Added("[]") List<String> columns,
-        @Added Integer skipLines,
-        @Added Boolean quotes,
-        @Added String sheet,
-        @Added("[]") List<String> files,
-        @Added("true") boolean pairs,
-        @Added("[]") List<Replacement> replace,
-        @Added("[]") List<GapMark> missingIn,
-        @Added("[]") List<Rescaling> rescale,
-        @Added("false") boolean dropUnlabelled,
-        @Added("[]") List<String> holdOutLatest,
-        @Added("false") boolean holdOutLastRows,
-        @Added String holdOutGroups,
         @Added Window window,
-        @Added String splitBy,
-        @Added("[]") List<String> select,
-        @Added("false") boolean scaleBySite,
-        @Added("[]") List<String> asWritten,
-        @Added("[]") List<RowMatch> dropRows,
-        @Added("false") boolean holdOutRandom,
+        @Inlined TableChoices choices,
+        @Inlined FileChoices fileChoices,
         @Transient ReaderRules rules)
         implements Source, RowWise {
 
@@ -125,67 +83,12 @@ public record Csv(
         Records.require(file != null, "Csv(file, label) needs a file and the name of a column, got null and " + label);
         Records.require(
                 !file.toString().isEmpty(), "Csv(file, label) needs the name of a file or folder, got an empty one");
-        words = TableSources.names("words", words);
-        leaveOut = TableSources.names("leaveOut", leaveOut);
-        keep = TableSources.names("keep", keep);
-        select = TableSources.names("select", select);
-        missing = new CellFormat(decimal, dayFirst, missing).missing();
-        TableSources.given("target(target)", target);
-        TableOptions.check(label, leaveOut, keep, select, clients);
-        CellEdits edits = new CellEdits(replace, missingIn, rescale);
-        replace = edits.replacements();
-        missingIn = edits.gaps();
-        rescale = edits.rescalings();
-        holdOutLatest = TableSources.names("holdOutLatest", holdOutLatest);
-        RowChoices rows = TableSources.rows(holdOutLatest, holdOutLastRows, holdOutGroups, window, splitBy);
-        rows.check(label, test != null, holdOutRandom);
-        asWritten = TableSources.names("asWritten", asWritten);
-        dropRows = TableSources.rowMatches(dropRows);
-        files = SiteFiles.checked(files);
-        Dialect dialect = new Dialect(separator, charset, header, skipLines, columns, false, quotes, sheet);
-        columns = dialect.columns();
+        TableSources.check(label, target, window, test != null, choices);
     }
 
     /** Split with a seed. */
     public Csv(Path file, String label, long seed) {
-        this(
-                file,
-                label,
-                seed,
-                List.of(),
-                List.of(),
-                false,
-                List.of(),
-                List.of(),
-                Target.AUTO,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                List.of(),
-                null,
-                null,
-                null,
-                List.of(),
-                true,
-                List.of(),
-                List.of(),
-                List.of(),
-                false,
-                List.of(),
-                false,
-                null,
-                null,
-                null,
-                List.of(),
-                false,
-                List.of(),
-                List.of(),
-                false,
-                null);
+        this(file, label, seed, Target.AUTO, null, null, TableChoices.NONE, FileChoices.NONE, null);
     }
 
     /** As {@link #Csv(Path, String, long)}, by the file's name: {@code new Csv("my.csv", "label", 1)}. */
@@ -215,12 +118,14 @@ public record Csv(
 
     /** Reads these columns as words exactly as written, even if they look like numbers or missing values: grades, or NA for Namibia. */
     public Csv words(String... columns) {
-        return Records.with(this, "words", TableSources.and(words, columns));
+        return Change.inGroup(this, ColumnChoices::words)
+                .to(and(choices.columns().words(), columns));
     }
 
     /** Ignores these columns, such as names. */
     public Csv leaveOut(String... columns) {
-        return Records.with(this, "leaveOut", TableSources.and(leaveOut, columns));
+        return Change.inGroup(this, ColumnChoices::leaveOut)
+                .to(and(choices.columns().leaveOut(), columns));
     }
 
     /**
@@ -230,7 +135,8 @@ public record Csv(
      * @throws IllegalArgumentException if none is named, or one is left out
      */
     public Csv select(String... columns) {
-        return Records.with(this, "select", TableSources.selected(select, columns));
+        return Change.inGroup(this, ColumnChoices::select)
+                .to(selected(choices.columns().select(), columns));
     }
 
     /**
@@ -244,32 +150,33 @@ public record Csv(
      * holds the names, means and deviations of all sites.
      */
     public Csv scaleBySite(boolean own) {
-        return Records.with(this, "scaleBySite", own);
+        return Change.inGroup(this, ColumnChoices::scaleBySite).to(own);
     }
 
     /** Uses these columns as features, even if they look like row numbers or ids, repeat the label, or name the clients. */
     public Csv keep(String... columns) {
-        return Records.with(this, "keep", TableSources.and(keep, columns));
+        return Change.inGroup(this, ColumnChoices::keep)
+                .to(and(choices.columns().keep(), columns));
     }
 
     /** Replaces missing values by the mean or the most frequent word of their column in the training rows. */
     public Csv fillMissing(boolean fill) {
-        return Records.with(this, "fillMissing", fill);
+        return Change.inGroup(this, ColumnChoices::fillMissing).to(fill);
     }
 
     /** Further marks for a missing value, such as -999 or unknown. */
     public Csv missing(String... marks) {
-        return Records.with(this, "missing", TableSources.and(missing, marks));
+        return Change.inGroup(this, CellFormat::missing).to(and(choices.format().missing(), marks));
     }
 
     /** Whether the labels are classes or numbers to predict. */
     public Csv target(Target target) {
-        return Records.with(this, "target", target);
+        return Change.of(this, Csv::target).to(target);
     }
 
     /** One client for each value of this column, such as a hospital; see {@link ByClient}. */
     public Csv clients(String column) {
-        return Records.with(this, "clients", TableSources.given("clients(column)", column));
+        return Change.inGroup(this, ColumnChoices::clients).to(given("clients(column)", column));
     }
 
     /**
@@ -278,7 +185,7 @@ public record Csv(
      * @throws IllegalArgumentException unless it is "." or ","
      */
     public Csv decimal(String mark) {
-        return Records.with(this, "decimal", TableSources.given("decimal(mark)", mark));
+        return Change.inGroup(this, CellFormat::decimal).to(given("decimal(mark)", mark));
     }
 
     /**
@@ -289,7 +196,7 @@ public record Csv(
      * {@code 18:30} means hours and minutes. Durations are read in seconds from Parquet, and in days from Excel.
      */
     public Csv dayFirst(boolean first) {
-        return Records.with(this, "dayFirst", first);
+        return Change.inGroup(this, CellFormat::dayFirst).to(first);
     }
 
     /**
@@ -303,10 +210,8 @@ public record Csv(
      * @param clients the sites whose rows change; none: all
      */
     public Csv replace(String column, String from, String to, String... clients) {
-        return Records.with(
-                this,
-                "replace",
-                TableSources.plus(replace, new Replacement(column, from, to, TableSources.and(List.of(), clients))));
+        return Change.inGroup(this, TableCorrections::replace)
+                .to(plus(choices.corrections().replace(), new Replacement(column, from, to, and(List.of(), clients))));
     }
 
     /**
@@ -315,10 +220,8 @@ public record Csv(
      * @param clients the sites that use it; none: all
      */
     public Csv missingIn(String column, String mark, String... clients) {
-        return Records.with(
-                this,
-                "missingIn",
-                TableSources.plus(missingIn, new GapMark(column, mark, TableSources.and(List.of(), clients))));
+        return Change.inGroup(this, TableCorrections::missingIn)
+                .to(plus(choices.corrections().missingIn(), new GapMark(column, mark, and(List.of(), clients))));
     }
 
     /**
@@ -332,21 +235,21 @@ public record Csv(
 
     /** Multiplies the numbers of a column and then adds an offset, as for degrees Fahrenheit. */
     public Csv rescale(String column, double factor, double offset, String... clients) {
-        return Records.with(
-                this,
-                "rescale",
-                TableSources.plus(
-                        rescale, new Rescaling(column, factor, offset, TableSources.and(List.of(), clients))));
+        return Change.inGroup(this, TableCorrections::rescale)
+                .to(plus(
+                        choices.corrections().rescale(),
+                        new Rescaling(column, factor, offset, and(List.of(), clients))));
     }
 
     /** Leaves out rows without a label. A note has their number. */
     public Csv dropUnlabelled(boolean drop) {
-        return Records.with(this, "dropUnlabelled", drop);
+        return Change.inGroup(this, TableCorrections::dropUnlabelled).to(drop);
     }
 
     /** Leaves out the rows that have this cell in a column, such as {@code dropRows("region", "Total")}. A note has their lines. */
     public Csv dropRows(String column, String cell) {
-        return Records.with(this, "dropRows", TableSources.plus(dropRows, new RowMatch(column, cell)));
+        return Change.inGroup(this, TableCorrections::dropRows)
+                .to(plus(choices.corrections().dropRows(), new RowMatch(column, cell)));
     }
 
     /**
@@ -354,7 +257,8 @@ public record Csv(
      * measurement, or one site really has other categories or far larger numbers.
      */
     public Csv asWritten(String... columns) {
-        return Records.with(this, "asWritten", TableSources.and(asWritten, columns));
+        return Change.inGroup(this, TableCorrections::asWritten)
+                .to(and(choices.corrections().asWritten(), columns));
     }
 
     /**
@@ -364,7 +268,7 @@ public record Csv(
      * @throws IllegalArgumentException together with another choice of test rows, or a {@link Window}
      */
     public Csv holdOutRandom(boolean random) {
-        return Records.with(this, "holdOutRandom", random);
+        return Change.inGroup(this, SplitChoices::holdOutRandom).to(random);
     }
 
     /**
@@ -374,12 +278,12 @@ public record Csv(
      * @throws IllegalArgumentException together with test rows or {@link #holdOutGroups}
      */
     public Csv holdOutLatest(String... columns) {
-        return Records.with(this, "holdOutLatest", TableSources.and(List.of(), columns));
+        return Change.inGroup(this, SplitChoices::holdOutLatest).to(and(List.of(), columns));
     }
 
     /** Tests on the last fifth of each client's rows, for a series that is in order but has no column of time. */
     public Csv holdOutLastRows(boolean last) {
-        return Records.with(this, "holdOutLastRows", last);
+        return Change.inGroup(this, SplitChoices::holdOutLastRows).to(last);
     }
 
     /**
@@ -388,7 +292,7 @@ public record Csv(
      * @throws IllegalArgumentException together with test rows or {@link #holdOutLatest}
      */
     public Csv holdOutGroups(String column) {
-        return Records.with(this, "holdOutGroups", TableSources.given("holdOutGroups(column)", column));
+        return Change.inGroup(this, SplitChoices::holdOutGroups).to(given("holdOutGroups(column)", column));
     }
 
     /**
@@ -402,12 +306,12 @@ public record Csv(
      * @throws IllegalArgumentException together with another choice of test rows
      */
     public Csv splitBy(String column) {
-        return Records.with(this, "splitBy", TableSources.given("splitBy(column)", column));
+        return Change.inGroup(this, SplitChoices::splitBy).to(given("splitBy(column)", column));
     }
 
     /** Makes each example from several consecutive rows. Unless you choose other test rows, they are the last fifth. */
     public Csv window(Window window) {
-        return Records.with(this, "window", TableSources.given("window(window)", window));
+        return Change.of(this, Csv::window).to(given("window(window)", window));
     }
 
     /**
@@ -425,7 +329,7 @@ public record Csv(
      * @throws IllegalArgumentException if a pattern is no glob
      */
     public Csv files(String... patterns) {
-        return Records.with(this, "files", TableSources.and(files, patterns));
+        return Change.inGroup(this, FileChoices::files).to(and(fileChoices.files(), patterns));
     }
 
     /**
@@ -443,7 +347,7 @@ public record Csv(
      * files beside it, it is refused.
      */
     public Csv pairs(boolean pair) {
-        return Records.with(this, "pairs", pair);
+        return Change.inGroup(this, FileChoices::pairs).to(pair);
     }
 
     /**
@@ -454,7 +358,7 @@ public record Csv(
      * names the column of labels: its rows then count as errors.
      */
     public Csv test(Path file) {
-        return Records.with(this, "test", TableSources.given("test(file)", file));
+        return Change.of(this, Csv::test).to(given("test(file)", file));
     }
 
     /** As {@link #test(Path)}, by the file's name: {@code test("test.csv")}. */
@@ -468,7 +372,7 @@ public record Csv(
      * @throws IllegalArgumentException if it has letters, digits, quotes or line ends
      */
     public Csv separator(String text) {
-        return Records.with(this, "separator", TableSources.given("separator(text)", text));
+        return Change.inGroup(this, FileChoices::separator).to(given("separator(text)", text));
     }
 
     /**
@@ -477,17 +381,17 @@ public record Csv(
      * @throws IllegalArgumentException if Java does not know it
      */
     public Csv charset(String name) {
-        return Records.with(this, "charset", TableSources.given("charset(name)", name));
+        return Change.inGroup(this, FileChoices::charset).to(given("charset(name)", name));
     }
 
     /** Whether the first row names the columns. If not, they are called "column 1", "column 2" and so on. */
     public Csv header(boolean present) {
-        return Records.with(this, "header", present);
+        return Change.inGroup(this, FileChoices::header).to(present);
     }
 
     /** Names all columns of a file without a header. With {@code header(true)}, it replaces the names in the file. */
     public Csv columns(String... names) {
-        return Records.with(this, "columns", TableSources.and(List.of(), names));
+        return Change.inGroup(this, FileChoices::columns).to(and(List.of(), names));
     }
 
     /**
@@ -496,17 +400,17 @@ public record Csv(
      * @throws IllegalArgumentException if it is negative
      */
     public Csv skipLines(int lines) {
-        return Records.with(this, "skipLines", lines);
+        return Change.inGroup(this, FileChoices::skipLines).to(lines);
     }
 
     /** Whether quotes enclose cells. If not, they are text like any other character. */
     public Csv quotes(boolean enclose) {
-        return Records.with(this, "quotes", enclose);
+        return Change.inGroup(this, FileChoices::quotes).to(enclose);
     }
 
     /** The sheet of an Excel workbook, by its name. */
     public Csv sheet(String name) {
-        return Records.with(this, "sheet", TableSources.given("sheet(name)", name));
+        return Change.inGroup(this, FileChoices::sheet).to(given("sheet(name)", name));
     }
 
     /**
@@ -578,7 +482,7 @@ public record Csv(
     }
 
     SiteFiles siteFiles() {
-        return new SiteFiles(file, test, files, pairs, rules);
+        return new SiteFiles(file, test, fileChoices.files(), fileChoices.pairs(), rules);
     }
 
     /** Reads the file anew. */
@@ -601,34 +505,19 @@ public record Csv(
     }
 
     TableOptions options() {
-        return new TableOptions(
-                label,
-                seed,
-                words,
-                leaveOut,
-                keep,
-                fillMissing,
-                TableSources.numeric(target),
-                clients,
-                new CellFormat(decimal, dayFirst, missing),
-                new CellEdits(replace, missingIn, rescale),
-                dropUnlabelled,
-                TableSources.rows(holdOutLatest, holdOutLastRows, holdOutGroups, window, splitBy),
-                rules.undeclared(),
-                rules.totalsByName(),
-                select,
-                scaleBySite,
-                new SettledDoubts(asWritten, dropRows, holdOutRandom, rules.lenient()));
+        return TableSources.options(label, seed, target, window, choices, rules);
     }
 
     Dialect dialect() {
-        return new Dialect(separator, charset, header, skipLines, columns, false, quotes, sheet);
+        return fileChoices.dialect();
     }
 
     @Override
     public Partition partition() {
-
-        return clients != null || (Files.isDirectory(file) && siteFiles().namesSites()) ? new ByClient() : new Iid();
+        return choices.columns().clients() != null
+                        || (Files.isDirectory(file) && siteFiles().namesSites())
+                ? new ByClient()
+                : new Iid();
     }
 
     /** Changes whenever the file is written. */

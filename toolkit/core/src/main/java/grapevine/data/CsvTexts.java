@@ -37,17 +37,19 @@ public record CsvTexts(Csv table, String column) implements TextSource, RowWise 
         require(column != null, "texts(column) needs the name of a column, got null");
         require(
                 !column.equals(table.label())
-                        && !column.equals(table.clients())
-                        && !table.leaveOut().contains(column),
+                        && !column.equals(table.choices().columns().clients())
+                        && !table.choices().columns().leaveOut().contains(column),
                 "texts(column) needs another column than the label, the clients and those left out, got "
                         + Quoted.of(column)
                         + (column.equals(table.label()) ? "; use new Csv(file) if there is no label" : ""));
         require(table.target() != Target.NUMBER, "texts(column) needs labels that are classes, got Target.NUMBER");
         require(
-                table.label() != null || !table.dropUnlabelled(),
+                table.label() != null || !table.choices().corrections().dropUnlabelled(),
                 "dropUnlabelled(true) needs a column of labels, got none; leave it out");
         require(table.window() == null, "texts(column) needs single rows, got a Window");
-        require(!table.scaleBySite(), "texts(column) needs no scaling, got scaleBySite(true); leave it out");
+        require(
+                !table.choices().columns().scaleBySite(),
+                "texts(column) needs no scaling, got scaleBySite(true); leave it out");
     }
 
     /**

@@ -1,5 +1,7 @@
 package grapevine.data;
 
+import grapevine.base.Change;
+import grapevine.base.Component;
 import grapevine.base.Records;
 import grapevine.base.stored.Added;
 import grapevine.data.sampling.Bins;
@@ -136,8 +138,9 @@ public record Dataset(
     }
 
     /** The same data set with another component of its metadata. */
-    Dataset knowing(String component, Object value) {
-        return new Dataset(name, shape, classes, train, test, metadata.with(component, value));
+    <T> Change<Dataset, T> knowing(Component<Metadata, T> component) {
+        return value -> new Dataset(
+                name, shape, classes, train, test, metadata.with(component).to(value));
     }
 
     /** The names of the clients that the data come from, such as hospitals; empty if unknown. */
@@ -153,7 +156,7 @@ public record Dataset(
      */
     public Dataset clients(List<String> names) {
         requireAll(name, "names of clients", names);
-        return new Dataset(name, shape, classes, train, test, metadata.with("clients", names));
+        return knowing(Metadata::clients).to(names);
     }
 
     /** What the reader did, a line each, such as the rows that it skipped and how it chose the test rows. */
@@ -164,7 +167,7 @@ public record Dataset(
     /** The same data set with these notes. */
     public Dataset notes(List<String> lines) {
         requireAll(name, "notes", lines);
-        return new Dataset(name, shape, classes, train, test, metadata.with("notes", lines));
+        return knowing(Metadata::notes).to(lines);
     }
 
     /**
@@ -186,7 +189,12 @@ public record Dataset(
 
     Dataset scaledTargets(Scaling scale) {
         return new Dataset(
-                name, shape, classes, scaled(train, scale), scaled(test, scale), metadata.with("targetScale", scale));
+                name,
+                shape,
+                classes,
+                scaled(train, scale),
+                scaled(test, scale),
+                metadata.with(Metadata::targetScale).to(scale));
     }
 
     private static Samples scaled(Samples samples, Scaling scale) {

@@ -13,6 +13,7 @@ import grapevine.data.privacy.NoisyStatistics;
 import grapevine.data.privacy.RowHashes;
 import grapevine.data.tables.ColumnEncoding;
 import grapevine.data.tables.Labels;
+import grapevine.data.tables.Metadata;
 import grapevine.data.tables.Scaling;
 import grapevine.data.tables.SourceInputs;
 import grapevine.data.tables.loading.ReaderRules;
@@ -90,7 +91,7 @@ final class DatasetBuilder {
         ColumnEncoding label = data.numeric()
                 ? ColumnEncoding.ofFloats("label")
                 : ColumnEncoding.ofWords("label", data.classes(), true);
-        if (rules.privacy() != null) data = data.knowing("hashes", data.hashes());
+        if (rules.privacy() != null) data = data.knowing(Metadata::hashes).to(data.hashes());
         return data.splitBy(SourceInputs.byPosition(source, train.size(), seed, drawn, label));
     }
 
@@ -180,7 +181,8 @@ final class DatasetBuilder {
         if (rules.privacy() == null) return data.standardisedTargets();
         var statistics = new NoisyStatistics(rules.privacy(), train.size(), train.subjects(), 1, 0);
         return data.scaledTargets(Scaling.fit(train.firstTargets(), statistics))
-                .knowing("exposure", statistics.paidBy(Exposure.ONE_EXAMPLE));
+                .knowing(Metadata::exposure)
+                .to(statistics.paidBy(Exposure.ONE_EXAMPLE));
     }
 
     private Dataset classification(List<RawExamples> parts) {

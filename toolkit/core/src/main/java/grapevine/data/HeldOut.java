@@ -4,6 +4,7 @@ import grapevine.base.Records;
 import grapevine.base.Shares;
 import grapevine.base.stored.Transient;
 import grapevine.data.privacy.RowWise;
+import grapevine.data.tables.Metadata;
 import grapevine.data.tables.SourceInputs;
 import grapevine.data.tables.loading.ReaderRules;
 import java.util.List;
@@ -34,7 +35,7 @@ public record HeldOut(Source source, double share, long seed, @Transient ReaderR
     @Override
     public Dataset change(Dataset all) {
         List<int[]> parts = positions(all);
-        return (rules.privacy() == null ? all : all.knowing("hashes", all.hashes()))
+        return (rules.privacy() == null ? all : all.knowing(Metadata::hashes).to(all.hashes()))
                 .keeping(parts.get(1), all.train().at(parts.get(0)))
                 .splitBy(SourceInputs.byPosition("HeldOut", all.train().size(), seed, parts, null));
     }
@@ -49,7 +50,7 @@ public record HeldOut(Source source, double share, long seed, @Transient ReaderR
         boolean hashed = rules.privacy() != null && data.metadata().drawsByHash();
         List<Integer> cuts = hashed ? List.of() : data.metadata().cuts();
         if (rules.lenient() ? cuts.indexOf(size) > 0 : !cuts.isEmpty())
-            return (rules.lenient() ? data.metadata().with("origins", List.of()) : data.metadata())
+            return (rules.lenient() ? data.metadata().with(Metadata::origins).to(List.of()) : data.metadata())
                     .cutOff(data.name(), size, held);
         List<int[]> parts = rules.positions(
                 size,

@@ -2,7 +2,7 @@ package grapevine.data;
 
 import static grapevine.base.Records.require;
 
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.base.files.FileNames;
 import grapevine.base.stored.Added;
 import grapevine.base.stored.Transient;
@@ -98,7 +98,7 @@ public record ImageFolder(
 
     /** Tests on this folder, which is laid out like the training folder. */
     public ImageFolder test(Path test) {
-        return Records.with(this, "test", test);
+        return Change.of(this, ImageFolder::test).to(test);
     }
 
     /**
@@ -123,12 +123,12 @@ public record ImageFolder(
 
     /** Gives images one channel instead of three. */
     public ImageFolder gray(boolean gray) {
-        return Records.with(this, "gray", gray);
+        return Change.of(this, ImageFolder::gray).to(gray);
     }
 
     /** Draws another fifth for testing. */
     public ImageFolder seed(long seed) {
-        return Records.with(this, "seed", seed);
+        return Change.of(this, ImageFolder::seed).to(seed);
     }
 
     /**
@@ -144,7 +144,7 @@ public record ImageFolder(
      * their classes beside others that name them; see {@link #exactClasses(boolean)}.
      */
     public ImageFolder clients(boolean clients) {
-        return Records.with(this, "clients", clients);
+        return Change.of(this, ImageFolder::clients).to(clients);
     }
 
     /**
@@ -152,7 +152,7 @@ public record ImageFolder(
      * names suggest something else: sites, masks, test images, or two spellings of one class.
      */
     public ImageFolder exactClasses(boolean exactClasses) {
-        return Records.with(this, "exactClasses", exactClasses);
+        return Change.of(this, ImageFolder::exactClasses).to(exactClasses);
     }
 
     /**
@@ -170,7 +170,7 @@ public record ImageFolder(
      * large}.
      */
     public ImageFolder masks(Path masks) {
-        return Records.with(this, "masks", masks);
+        return Change.of(this, ImageFolder::masks).to(masks);
     }
 
     /**
@@ -184,7 +184,7 @@ public record ImageFolder(
 
     /** Takes the masks of {@link #test(Path)} from this folder. */
     public ImageFolder testMasks(Path testMasks) {
-        return Records.with(this, "testMasks", testMasks);
+        return Change.of(this, ImageFolder::testMasks).to(testMasks);
     }
 
     /**

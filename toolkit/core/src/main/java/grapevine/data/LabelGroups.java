@@ -89,7 +89,7 @@ final class LabelGroups {
                 Arrays.stream(classes).mapToObj(names::get).toList(),
                 renumbered(train, classes),
                 renumbered(test, classes),
-                Metadata.NONE.with("labelSpace", space));
+                Metadata.NONE.with(Metadata::labelSpace).to(space));
     }
 
     private static Samples renumbered(Samples samples, int[] classes) {

@@ -10,6 +10,7 @@ import grapevine.data.formats.RawExamples;
 import grapevine.data.io.Memory;
 import grapevine.data.io.MissingDownload;
 import grapevine.data.privacy.RowWise;
+import grapevine.data.tables.Metadata;
 import grapevine.data.tables.loading.ReaderRules;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -116,7 +117,7 @@ public record LibSvm(
                 data.classes(),
                 data.train(),
                 data.test(),
-                data.metadata().with("firstIndex", first));
+                data.metadata().with(Metadata::firstIndex).to(first));
     }
 
     private static Path find(Path file) {

@@ -2,8 +2,8 @@ package grapevine.data;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.Change;
 import grapevine.base.Quoted;
-import grapevine.base.Records;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -54,17 +54,17 @@ public record Points2d(String pattern, int classes, double noise, int train, int
 
     /** The same pattern with this many shapes, from 2 to 8. */
     public Points2d classes(int count) {
-        return Records.with(this, "classes", count);
+        return Change.of(this, Points2d::classes).to(count);
     }
 
     /** The same with another standard deviation of the noise, >= 0. */
     public Points2d noise(double deviation) {
-        return Records.with(this, "noise", deviation);
+        return Change.of(this, Points2d::noise).to(deviation);
     }
 
     /** The same with this many training examples, >= 1. */
     public Points2d train(int examples) {
-        return Records.with(this, "train", examples);
+        return Change.of(this, Points2d::train).to(examples);
     }
 
     @Override

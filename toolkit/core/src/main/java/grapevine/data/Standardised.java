@@ -4,6 +4,7 @@ import grapevine.base.Records;
 import grapevine.data.privacy.NoisyStatistics;
 import grapevine.data.privacy.Protection;
 import grapevine.data.privacy.RowWise;
+import grapevine.data.tables.Metadata;
 import grapevine.data.tables.Scaling;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -70,8 +71,10 @@ public record Standardised(Source source) implements Derived, RowWise {
             for (int k = 0; k < each; k++) byFeature[first + step * k] = found;
         }
         return scaled(all, byFeature)
-                .knowing("hashes", hashes)
-                .knowing("exposure", statistics.paidBy(all.metadata().exposure()));
+                .knowing(Metadata::hashes)
+                .to(hashes)
+                .knowing(Metadata::exposure)
+                .to(statistics.paidBy(all.metadata().exposure()));
     }
 
     private static Dataset scaled(Dataset all, Scaling[] byFeature) {

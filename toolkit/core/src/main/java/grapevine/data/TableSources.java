@@ -1,39 +1,34 @@
 package grapevine.data;
 
 import grapevine.base.Records;
+import grapevine.base.stored.StoredOrder;
 import grapevine.data.tables.Dialect;
 import grapevine.data.tables.Metadata;
 import grapevine.data.tables.RowChoices;
 import grapevine.data.tables.Scaling;
+import grapevine.data.tables.SettledDoubts;
 import grapevine.data.tables.SourceInputs;
+import grapevine.data.tables.SplitChoices;
+import grapevine.data.tables.TableChoices;
+import grapevine.data.tables.TableCorrections;
 import grapevine.data.tables.TableOptions;
 import grapevine.data.tables.loading.EncodedTable;
 import grapevine.data.tables.loading.ReaderRules;
 import grapevine.data.tables.loading.TableReader;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** What {@link Csv} and {@link TableSource} share: their options go to the reader, and its rows become a data set. */
 final class TableSources {
+    /** How the {@link StoredOrder} of both ends. */
+    static final String LAST_STORED =
+            "replace missingIn rescale dropUnlabelled holdOutLatest holdOutLastRows holdOutGroups"
+                    + " window splitBy select scaleBySite asWritten dropRows holdOutRandom";
+
     private TableSources() {}
-
-    static List<String> names(String call, List<String> columns) {
-        Records.require(
-                columns != null && columns.stream().allMatch(Objects::nonNull),
-                call + "(columns) needs names of columns, got " + columns);
-        return columns.stream().distinct().toList();
-    }
-
-    static <T> List<T> rowMatches(List<T> rows) {
-        Records.require(
-                rows != null && rows.stream().allMatch(Objects::nonNull),
-                "dropRows(column, cell) needs texts, got null");
-        return List.copyOf(rows);
-    }
 
     static List<String> and(List<String> before, String... more) {
         return more == null
@@ -50,23 +45,41 @@ final class TableSources {
         return Stream.concat(before.stream(), Stream.of(more)).toList();
     }
 
-    static RowChoices rows(List<String> times, boolean last, String groups, Window window, String split) {
-        Records.require(
-                times.isEmpty() || !last, "a table needs holdOutLatest or holdOutLastRows, got both; leave one out");
-        List<String> latest = times.isEmpty() && !last ? null : times;
-        return window == null
-                ? new RowChoices(latest, groups, 0, 0, null, split)
-                : new RowChoices(latest, groups, window.length(), window.horizon(), window.per(), split);
+    /** Rejects choices that contradict each other. */
+    static void check(String label, Target target, Window window, boolean hasTestRows, TableChoices choices) {
+        given("target(target)", target);
+        choices.columns().check(label);
+        rows(choices.split(), window).check(label, hasTestRows, choices.split().holdOutRandom());
+    }
+
+    static TableOptions options(
+            String label, long seed, Target target, Window window, TableChoices choices, ReaderRules rules) {
+        TableCorrections corrections = choices.corrections();
+        return new TableOptions(
+                label,
+                seed,
+                target == Target.AUTO ? null : Boolean.valueOf(target == Target.NUMBER),
+                choices.columns(),
+                choices.format(),
+                corrections.edits(),
+                corrections.dropUnlabelled(),
+                rows(choices.split(), window),
+                rules.undeclared(),
+                rules.totalsByName(),
+                new SettledDoubts(
+                        corrections.asWritten(),
+                        corrections.dropRows(),
+                        choices.split().holdOutRandom(),
+                        rules.lenient()));
+    }
+
+    private static RowChoices rows(SplitChoices split, Window window) {
+        return window == null ? split.rows(0, 0, null) : split.rows(window.length(), window.horizon(), window.per());
     }
 
     static <T> T given(String call, T value) {
         Records.require(value != null, call + " needs a value, got null");
         return value;
-    }
-
-    /** Whether the labels are numbers to predict; null if the reader decides. */
-    static Boolean numeric(Target target) {
-        return target == Target.AUTO ? null : Boolean.valueOf(target == Target.NUMBER);
     }
 
     static Dataset read(
@@ -109,7 +122,7 @@ final class TableSources {
                 ranges.classes(),
                 measured(table.train(), scale).labelled(ranges.train().labels()),
                 measured(table.test(), scale).labelled(ranges.test().labels()),
-                metadata.with("targetScale", scale));
+                metadata.with(Metadata::targetScale).to(scale));
     }
 
     private static Samples classified(EncodedTable.Rows rows) {

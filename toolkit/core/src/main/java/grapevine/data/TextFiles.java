@@ -2,7 +2,7 @@ package grapevine.data;
 
 import static grapevine.base.Records.require;
 
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.base.stored.Added;
 import grapevine.base.stored.Transient;
 import grapevine.data.formats.FileTree;
@@ -67,7 +67,7 @@ public record TextFiles(
 
     /** Tests on this file, or on a folder with a file or subfolder for each client. */
     public TextFiles test(Path file) {
-        return Records.with(this, "test", TableSources.given("test(file)", file));
+        return Change.of(this, TextFiles::test).to(TableSources.given("test(file)", file));
     }
 
     /**
@@ -77,12 +77,12 @@ public record TextFiles(
      * @throws IllegalArgumentException if a pattern is no glob
      */
     public TextFiles files(String... patterns) {
-        return Records.with(this, "files", TableSources.and(files, patterns));
+        return Change.of(this, TextFiles::files).to(TableSources.and(files, patterns));
     }
 
     /** Whether the names of files and folders mark test texts, as in {@link Csv#pairs(boolean)}. If not, each is a client. */
     public TextFiles pairs(boolean pair) {
-        return Records.with(this, "pairs", pair);
+        return Change.of(this, TextFiles::pairs).to(pair);
     }
 
     /**

@@ -1,5 +1,6 @@
 package grapevine.data;
 
+import grapevine.base.Change;
 import grapevine.base.Records;
 
 /**
@@ -37,11 +38,11 @@ public record Window(int length, int horizon, String per) {
 
     /** Forecasts the label so many rows after the window. The labels within the window are then features too. */
     public Window horizon(int rows) {
-        return Records.with(this, "horizon", rows);
+        return Change.of(this, Window::horizon).to(rows);
     }
 
     /** Takes the rows of each value in this column, such as a patient or a sensor, for a series of their own. */
     public Window per(String column) {
-        return Records.with(this, "per", TableSources.given("per(column)", column));
+        return Change.of(this, Window::per).to(TableSources.given("per(column)", column));
     }
 }

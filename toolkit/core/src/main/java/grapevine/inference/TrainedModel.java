@@ -10,9 +10,6 @@ import grapevine.charts.card.Cards;
 import grapevine.data.Csv;
 import grapevine.data.Samples;
 import grapevine.data.TableSource;
-import grapevine.data.tables.CellEdits;
-import grapevine.data.tables.CellFormat;
-import grapevine.data.tables.Dialect;
 import grapevine.data.tables.loading.NewRows;
 import grapevine.inference.models.AdapterFolder;
 import grapevine.inference.models.InputEncoding;
@@ -170,36 +167,14 @@ public final class TrainedModel {
                 file != null && Files.isRegularFile(file.file()),
                 "predict(file) needs a file, got " + (file == null ? null : "none at " + file.file()));
         return predictRows(input.rows("predict(file)")
-                .with(
-                        new CellFormat(file.decimal(), file.dayFirst(), file.missing()),
-                        new CellEdits(file.replace(), file.missingIn(), file.rescale()),
-                        file.asWritten(),
-                        file.dropRows(),
-                        file.fillMissing())
-                .read(
-                        file.file(),
-                        new Dialect(
-                                file.separator(),
-                                file.charset(),
-                                file.header(),
-                                file.skipLines(),
-                                file.columns(),
-                                false,
-                                file.quotes(),
-                                file.sheet())));
+                .with(file.choices())
+                .read(file.file(), file.fileChoices().dialect()));
     }
 
     /** As {@link #predict(Csv)}, for a table in memory: {@code predict(new TableSource(table).asWritten("mass"))}. */
     public Predictions predict(TableSource table) {
         require(table != null, "predict(table) needs a table, got null");
-        return predictRows(input.rows("predict(table)")
-                .with(
-                        new CellFormat(table.decimal(), table.dayFirst(), table.missing()),
-                        new CellEdits(table.replace(), table.missingIn(), table.rescale()),
-                        table.asWritten(),
-                        table.dropRows(),
-                        table.fillMissing())
-                .read(table.table()));
+        return predictRows(input.rows("predict(table)").with(table.choices()).read(table.table()));
     }
 
     private Predictions predictRows(NewRows rows) {

@@ -2,7 +2,6 @@ package grapevine.simulation;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
-import grapevine.base.Records;
 import grapevine.core.arrays.RowBuffers;
 import grapevine.core.traits.ReceivedMessage;
 import grapevine.simulation.network.PeerRules;
@@ -40,12 +39,12 @@ final class PeerRehearsal implements RealPeer {
      * @return the bytes of the numbers in the largest message
      */
     static long run(Plan plan, float[] start, int rounds) {
-        Plan quiet = Records.with(
-                Records.with(plan, "ownsTask", false),
-                "observation",
-                new Observation(Integer.MAX_VALUE, List.of(), null));
+        Plan quiet = plan.with(Plan::ownsTask)
+                .to(false)
+                .with(Plan::observation)
+                .to(new Observation(Integer.MAX_VALUE, List.of(), null));
         if (plan.attackers() != null)
-            quiet = Records.with(quiet, "attackers", plan.attackers().always());
+            quiet = quiet.with(Plan::attackers).to(plan.attackers().always());
         BitSet attackers = plan.forRun().attacking();
         long largest = 0;
         for (int client : IntStream.of(0, plan.task().clients() - 1, Math.max(0, attackers.nextSetBit(0)))

@@ -1,5 +1,6 @@
 package grapevine.simulation;
 
+import grapevine.base.Changeable;
 import grapevine.channel.Channel;
 import grapevine.channel.Timing;
 import grapevine.core.Algorithm;
@@ -42,7 +43,8 @@ public record Plan(
         Observation observation,
         RandomStreams streams,
         String engine,
-        Subject subject) {
+        Subject subject)
+        implements Changeable<Plan> {
 
     /** Default settings on a fixed graph, with seed 0. */
     public Plan(Algorithm<?> algorithm, MixingMatrix mixing, Task task, String engine) {

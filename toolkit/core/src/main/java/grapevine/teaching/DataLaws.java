@@ -1,9 +1,10 @@
 package grapevine.teaching;
 
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.core.NotFinite;
 import grapevine.simulation.Plan;
 import grapevine.simulation.Simulation;
+import grapevine.simulation.Training;
 import java.util.Arrays;
 import java.util.stream.DoubleStream;
 
@@ -19,8 +20,8 @@ record DataLaws(Trial trial) {
     String broken(Law law) {
         if (law == Law.OPTIMUM) return learns();
         Plan plan = plan(NEARLY_ZERO);
-        plan = Records.with(
-                plan, "training", Records.with(plan.training(), "differentStarts", law != Law.CONSENSUS_STAYS));
+        plan = plan.with(Plan::training)
+                .to(Change.of(plan.training(), Training::differentStarts).to(law != Law.CONSENSUS_STAYS));
         try (Simulation<?> simulation = Simulation.of(plan)) {
             double[] mean = Trial.mean(simulation.models());
             double off = Trial.farthest(simulation.models(), mean), before;

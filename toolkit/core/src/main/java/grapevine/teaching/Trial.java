@@ -1,5 +1,6 @@
 package grapevine.teaching;
 
+import grapevine.base.Change;
 import grapevine.base.Records;
 import grapevine.core.Algorithm;
 import grapevine.core.ClientAlgorithm;
@@ -13,6 +14,7 @@ import grapevine.graph.GraphSchedule;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
 import grapevine.schedules.ConstantRate;
+import grapevine.simulation.Mixing;
 import grapevine.simulation.Observation;
 import grapevine.simulation.Plan;
 import grapevine.simulation.Simulation;
@@ -146,7 +148,8 @@ record Trial(Algorithm<?> algorithm, Network network, boolean data) {
     boolean dependsOnTheSeed() {
         Plan plan = plan(new Bowls(start(1), random(2), 1));
         try {
-            return !Arrays.deepEquals(run(plan, 15), run(Records.with(plan, "streams", new RandomStreams(8)), 15));
+            return !Arrays.deepEquals(
+                    run(plan, 15), run(plan.with(Plan::streams).to(new RandomStreams(8)), 15));
         } catch (RuntimeException | StackOverflowError failure) { // the laws report it
             return false;
         }
@@ -169,18 +172,17 @@ record Trial(Algorithm<?> algorithm, Network network, boolean data) {
         Plan plan = data
                 ? new Plan(algorithm, W, DigitsTask.insteadOf(task), Engines.standard())
                 : new Plan(algorithm, W, task, "Java");
-        plan = Records.with(
-                plan,
-                "training",
-                new Training(data ? DigitsTask.BATCH : 1, 1, schedule, Double.POSITIVE_INFINITY, false));
-        plan = Records.with(plan, "observation", new Observation(1_000_000, List.of(), null));
-        return Records.with(plan, "streams", new RandomStreams(7));
+        plan = plan.with(Plan::training)
+                .to(new Training(data ? DigitsTask.BATCH : 1, 1, schedule, Double.POSITIVE_INFINITY, false));
+        plan = plan.with(Plan::observation).to(new Observation(1_000_000, List.of(), null));
+        return plan.with(Plan::streams).to(new RandomStreams(7));
     }
 
     /** The same plan, but messages take the links of another graph, which the algorithm is not asked to accept. */
     static Plan on(Topology graph, Plan plan) {
         GraphSchedule always = (t, whole, random) -> graph;
-        return Records.with(plan, "mixing", Records.with(plan.mixing(), "graphs", always));
+        return plan.with(Plan::mixing)
+                .to(Change.of(plan.mixing(), Mixing::graphs).to(always));
     }
 
     /** The models after some rounds. */

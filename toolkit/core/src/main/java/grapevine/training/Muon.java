@@ -5,8 +5,8 @@ import static grapevine.base.Records.require;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
+import grapevine.base.Change;
 import grapevine.base.Quoted;
-import grapevine.base.Records;
 import grapevine.core.Layout;
 import grapevine.core.Layout.Slice;
 import grapevine.core.LocalOptimizer;
@@ -99,47 +99,47 @@ public record Muon(
 
     /** A copy with this momentum. */
     public Muon momentum(double mu) {
-        return Records.with(this, "momentum", mu);
+        return Change.of(this, Muon::momentum).to(mu);
     }
 
     /** A copy with or without Nesterov's form. */
     public Muon nesterov(boolean nesterov) {
-        return Records.with(this, "nesterov", nesterov);
+        return Change.of(this, Muon::nesterov).to(nesterov);
     }
 
     /** A copy with this weight decay of the matrices. */
     public Muon weightDecay(double lambda) {
-        return Records.with(this, "weightDecay", lambda);
+        return Change.of(this, Muon::weightDecay).to(lambda);
     }
 
     /** A copy whose steps are about as long as AdamW's, so that one learning rate suits all tensors, or one with the original scale. */
     public Muon matchAdamW(boolean match) {
-        return Records.with(this, "matchAdamW", match);
+        return Change.of(this, Muon::matchAdamW).to(match);
     }
 
     /** A copy that leaves the layers or matrices with these names or patterns to AdamW. */
     public Muon except(String... names) {
-        return Records.with(this, "except", names == null ? null : Arrays.asList(names));
+        return Change.of(this, Muon::except).to(names == null ? null : Arrays.asList(names));
     }
 
     /** A copy that also orthogonalises the embeddings and output layers with these names or patterns; {@code "*"} is all. */
     public Muon include(String... names) {
-        return Records.with(this, "include", names == null ? null : Arrays.asList(names));
+        return Change.of(this, Muon::include).to(names == null ? null : Arrays.asList(names));
     }
 
     /** A copy that trains the other tensors with this optimizer. */
     public Muon others(AdamW optimizer) {
-        return Records.with(this, "others", optimizer);
+        return Change.of(this, Muon::others).to(optimizer);
     }
 
     /** A copy that trains the other tensors at so many times the algorithm's learning rate. */
     public Muon othersRate(double factor) {
-        return Records.with(this, "othersRate", factor);
+        return Change.of(this, Muon::othersRate).to(factor);
     }
 
     /** A copy that starts at zero in each round, or is kept. */
     public Muon reset(boolean reset) {
-        return Records.with(this, "reset", reset);
+        return Change.of(this, Muon::reset).to(reset);
     }
 
     @Override

@@ -7,12 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import grapevine.data.tables.CellEdits;
-import grapevine.data.tables.CellFormat;
 import grapevine.data.tables.Dialect;
-import grapevine.data.tables.RowChoices;
 import grapevine.data.tables.Scaling;
-import grapevine.data.tables.SettledDoubts;
 import grapevine.data.tables.TableEncoding;
 import grapevine.data.tables.TableOptions;
 import grapevine.data.tables.loading.ReadRows;
@@ -286,24 +282,7 @@ class UntidyTablesTest {
     }
 
     private static String refusalInOneMegabyte(Path file) {
-        TableOptions options = new TableOptions(
-                "label",
-                0,
-                List.of(),
-                List.of(),
-                List.of(),
-                false,
-                null,
-                null,
-                new CellFormat(null, null, List.of()),
-                CellEdits.NONE,
-                false,
-                RowChoices.NONE,
-                false,
-                false,
-                List.of(),
-                false,
-                SettledDoubts.NONE);
+        TableOptions options = new Csv(file, "label").options();
         TableReader reader = new TableReader(options, Dialect.AUTO, ReaderRules.USUAL, 1 << 20);
         return assertThrows(
                         IllegalArgumentException.class,

@@ -2,8 +2,9 @@ package grapevine.peers;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.Change;
+import grapevine.base.Component;
 import grapevine.base.Quoted;
-import grapevine.base.Records;
 import grapevine.data.Source;
 import grapevine.peers.internal.run.LocalSite;
 import grapevine.peers.internal.run.PlanFile;
@@ -42,26 +43,33 @@ public final class Peer {
         return new Peer(new LocalSite(plan, keys, client, key, LocalSite.Choices.DEFAULT));
     }
 
-    private Peer with(String choice, Object value) {
-        return new Peer(Records.with(local, "choices", Records.with(local.choices(), choice, value)));
+    private <T> Change<Peer, T> with(Component<LocalSite.Choices, T> choice) {
+        return value -> new Peer(Change.of(local, LocalSite::choices)
+                .to(Change.of(local.choices(), choice).to(value)));
     }
 
     /** A copy that trains on this table, which has the columns of the plan's sample. About a fifth of its rows are for testing. */
     public Peer data(Path table) {
         require(table != null, "data(table) needs a file, got null");
-        return with("table", table).with("source", null);
+        return with(LocalSite.Choices::table)
+                .to(table)
+                .with(LocalSite.Choices::source)
+                .to(null);
     }
 
     /** A copy that trains on these examples, such as an {@code ImageFolder}, which have the plan's shape and classes. */
     public Peer data(Source source) {
         require(source != null, "data(source) needs a source, got null");
-        return with("source", source).with("table", null);
+        return with(LocalSite.Choices::source)
+                .to(source)
+                .with(LocalSite.Choices::table)
+                .to(null);
     }
 
     /** A copy that tests on this table, and trains on all rows of its data. */
     public Peer test(Path table) {
         require(table != null, "test(table) needs a file, got null");
-        return with("test", table);
+        return with(LocalSite.Choices::test).to(table);
     }
 
     /**
@@ -76,12 +84,12 @@ public final class Peer {
         require(
                 local.site().address() != null,
                 "listen(host) needs a site with an address, got " + local.site().located() + "; leave it out");
-        return with("host", host);
+        return with(LocalSite.Choices::host).to(host);
     }
 
     /** A copy that runs the code in the plan, if it has any, with all your rights. Do so only if you trust its author. */
     public Peer acceptCode() {
-        return with("acceptsCode", true);
+        return with(LocalSite.Choices::acceptsCode).to(true);
     }
 
     /** A copy that waits this long for its neighbours, at the start and whenever it cannot go on; by default 600 seconds. */
@@ -89,7 +97,7 @@ public final class Peer {
         require(
                 seconds >= 1 && seconds <= LONGEST_WAIT,
                 "waitUpTo(seconds) needs 1 to " + LONGEST_WAIT + " seconds, got " + seconds);
-        return with("patience", Duration.ofMillis(Math.round(1000 * seconds)));
+        return with(LocalSite.Choices::patience).to(Duration.ofMillis(Math.round(1000 * seconds)));
     }
 
     /**
@@ -108,7 +116,7 @@ public final class Peer {
         require(
                 epsilon > 0 && Double.isFinite(epsilon),
                 "epsilonLimit(epsilon) needs a finite epsilon > 0, got " + epsilon);
-        return with("epsilonLimit", epsilon);
+        return with(LocalSite.Choices::epsilonLimit).to(epsilon);
     }
 
     /** The name of this site in the plan. */

@@ -4,7 +4,7 @@ import static grapevine.base.Records.require;
 
 import grapevine.Experiment;
 import grapevine.PeerSetups;
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.base.UserNotes;
 import grapevine.base.files.HeldFiles;
 import grapevine.channel.files.ClientOrder;
@@ -174,7 +174,8 @@ public final class PeerPlan {
             boolean ownData = model.isPresent() && portable.sizes().isEmpty();
             List<Site> sized = sized(portable.sizes(), ownData);
             requireLinks(plan);
-            Terms terms = Records.with(Terms.rehearsed(setup, plan, rounds, timeout), "allRequired", allRequired);
+            Terms terms = Change.of(Terms.rehearsed(setup, plan, rounds, timeout), Terms::allRequired)
+                    .to(allRequired);
             var contents = new PlanFile.Contents(
                     terms, sized, ownData, portable.ownCode(), portable.settings(), portable.call());
             String fingerprint =
@@ -213,7 +214,7 @@ public final class PeerPlan {
         return IntStream.range(0, sites.size())
                 .mapToObj(i -> sites.get(i).examples() > 0 || shares.isEmpty()
                         ? sites.get(i)
-                        : Records.with(sites.get(i), "examples", shares.get(i)))
+                        : Change.of(sites.get(i), Site::examples).to(shares.get(i)))
                 .toList();
     }
 

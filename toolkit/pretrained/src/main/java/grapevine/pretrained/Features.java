@@ -186,7 +186,7 @@ public record Features(
         FeatureCache train = cache(all.name() + " (training)", inputs.apply(all.train()));
         FeatureCache test = cache(all.name() + " (test)", inputs.apply(all.test()));
         Samples training = replaced(all.train(), train.load()), testing = replaced(all.test(), test.load());
-        Metadata metadata = all.metadata().with("featureScales", List.of());
+        Metadata metadata = all.metadata().with(Metadata::featureScales).to(List.of());
         return finished(
                 new Dataset(all.name(), List.of(training.width()), all.classes(), training, testing, metadata),
                 train,
@@ -209,7 +209,7 @@ public record Features(
 
     /** Notes what the features were computed from, and standardises them. */
     private Dataset finished(Dataset data, FeatureCache train, FeatureCache test) {
-        Metadata metadata = data.metadata().with("pretrained", train.key() + test.key());
+        Metadata metadata = data.metadata().with(Metadata::pretrained).to(train.key() + test.key());
         Dataset noted = new Dataset(data.name(), data.shape(), data.classes(), data.train(), data.test(), metadata);
         return standardised ? new Standardised(source).change(noted) : noted;
     }

@@ -3,8 +3,9 @@ package grapevine.pretrained;
 import static grapevine.base.Records.require;
 
 import ai.djl.nn.Block;
+import grapevine.base.Change;
+import grapevine.base.Component;
 import grapevine.base.Quoted;
-import grapevine.base.Records;
 import grapevine.data.Source;
 import grapevine.pretrained.internal.files.Architecture;
 import grapevine.pretrained.internal.files.ModelFiles;
@@ -104,38 +105,40 @@ public record Lora(
 
     /** With adapters of another rank. */
     public Lora rank(int rank) {
-        return with("rank", rank);
+        return with(Lora::rank).to(rank);
     }
 
     /** With another alpha in (1). */
     public Lora alpha(double alpha) {
-        return with("alpha", alpha);
+        return with(Lora::alpha).to(alpha);
     }
 
     /** With adapters in this many of the top layers only, which saves time and memory. */
     public Lora layers(int layers) {
-        return with("layers", layers);
+        return with(Lora::layers).to(layers);
     }
 
     /** With adapters on these linear layers. */
     public Lora targets(String... names) {
-        return with("targets", names == null ? null : Arrays.asList(names));
+        return with(Lora::targets).to(names == null ? null : Arrays.asList(names));
     }
 
     /** With this many tokens in each example. */
     public Lora context(int tokens) {
-        return with("context", tokens);
+        return with(Lora::context).to(tokens);
     }
 
     /** Scores this many tokens of the test texts, or all if they have fewer. */
     public Lora testTokens(int tokens) {
-        return with("testTokens", tokens);
+        return with(Lora::testTokens).to(tokens);
     }
 
-    private Lora with(String option, Object value) {
-        Lora changed = Records.with(this, option, value);
-        changed.sizes();
-        return changed;
+    private <T> Change<Lora, T> with(Component<Lora, T> option) {
+        return value -> {
+            Lora changed = Change.of(this, option).to(value);
+            changed.sizes();
+            return changed;
+        };
     }
 
     /** The model's sizes, if the options fit them. */

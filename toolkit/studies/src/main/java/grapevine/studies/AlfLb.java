@@ -3,7 +3,7 @@ package grapevine.studies;
 import static grapevine.base.Records.require;
 
 import ai.djl.nn.Block;
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.base.stored.Added;
 import grapevine.core.History;
 import grapevine.core.Measurement;
@@ -122,27 +122,27 @@ public record AlfLb(
 
     /** A copy that changes the biases by this rule. */
     public AlfLb rule(Rule rule) {
-        return Records.with(this, "rule", rule);
+        return Change.of(this, AlfLb::rule).to(rule);
     }
 
     /** A copy with this many hidden units in each expert. */
     public AlfLb units(int units) {
-        return Records.with(this, "units", units);
+        return Change.of(this, AlfLb::units).to(units);
     }
 
     /** A copy with this weight of the load-balancing loss; with the step 0, it is all that balances. */
     public AlfLb auxiliaryLoss(double auxiliaryLoss) {
-        return Records.with(this, "auxiliaryLoss", auxiliaryLoss);
+        return Change.of(this, AlfLb::auxiliaryLoss).to(auxiliaryLoss);
     }
 
     /** A copy whose weights start to learn at this rate. */
     public AlfLb learningRate(double learningRate) {
-        return Records.with(this, "learningRate", learningRate);
+        return Change.of(this, AlfLb::learningRate).to(learningRate);
     }
 
     /** A copy that trains on this many examples per step. */
     public AlfLb batch(int batch) {
-        return Records.with(this, "batch", batch);
+        return Change.of(this, AlfLb::batch).to(batch);
     }
 
     /** A copy that trains a language model, a {@link MoeTransformer} of this width, on texts. Its batch counts tokens. */

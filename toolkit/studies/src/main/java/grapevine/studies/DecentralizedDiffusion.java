@@ -2,7 +2,7 @@ package grapevine.studies;
 
 import static grapevine.base.Records.require;
 
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.data.Dataset;
@@ -83,27 +83,27 @@ public record DecentralizedDiffusion(
 
     /** A copy with this many units in each hidden layer. */
     public DecentralizedDiffusion units(int units) {
-        return Records.with(this, "units", units);
+        return Change.of(this, DecentralizedDiffusion::units).to(units);
     }
 
     /** A copy whose clusters come from k-means, or are random. */
     public DecentralizedDiffusion clustered(boolean clustered) {
-        return Records.with(this, "clustered", clustered);
+        return Change.of(this, DecentralizedDiffusion::clustered).to(clustered);
     }
 
     /** A copy that keeps at most this many principal components. */
     public DecentralizedDiffusion dimensions(int dimensions) {
-        return Records.with(this, "dimensions", dimensions);
+        return Change.of(this, DecentralizedDiffusion::dimensions).to(dimensions);
     }
 
     /** A copy that starts to learn at this rate. */
     public DecentralizedDiffusion learningRate(double learningRate) {
-        return Records.with(this, "learningRate", learningRate);
+        return Change.of(this, DecentralizedDiffusion::learningRate).to(learningRate);
     }
 
     /** A copy whose experts together train on this many examples per step. */
     public DecentralizedDiffusion batch(int batch) {
-        return Records.with(this, "batch", batch);
+        return Change.of(this, DecentralizedDiffusion::batch).to(batch);
     }
 
     /**

@@ -2,8 +2,9 @@ package grapevine.studies;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.Change;
+import grapevine.base.Component;
 import grapevine.base.Quoted;
-import grapevine.base.Records;
 import grapevine.base.files.NaturalOrder;
 import grapevine.inference.TrainedModel;
 import grapevine.pretrained.Lora;
@@ -180,19 +181,21 @@ public final class DecentralizedRag {
         return (VotingReader) new GeneratingReader(prompt -> frozen.generate(prompt, GeneratingReader.TOKENS))::answer;
     }
 
-    private DecentralizedRag with(String setting, Object value) {
-        require(value != null, setting + "(...) needs a " + setting + ", got null");
-        return new DecentralizedRag(sources, Records.with(settings, setting, value));
+    private <T> Change<DecentralizedRag, T> with(Component<Settings, T> setting) {
+        return value ->
+                new DecentralizedRag(sources, Change.of(settings, setting).to(value));
     }
 
     /** Replaces BM25. */
     public DecentralizedRag retriever(Retriever retriever) {
-        return with("retriever", retriever);
+        require(retriever != null, "retriever(...) needs a retriever, got null");
+        return with(Settings::retriever).to(retriever);
     }
 
     /** Replaces the reader that answers with the rest of the sentence that is most like the question. */
     public DecentralizedRag reader(Reader reader) {
-        return with("reader", reader);
+        require(reader != null, "reader(...) needs a reader, got null");
+        return with(Settings::reader).to(reader);
     }
 
     /**
@@ -201,13 +204,13 @@ public final class DecentralizedRag {
      */
     public DecentralizedRag sample(int sources) {
         require(sources >= 1, "sample(sources) needs sources >= 1, got " + sources);
-        return with("draws", sources);
+        return with(Settings::draws).to(sources);
     }
 
     /** How many passages each source returns; 3 by default. */
     public DecentralizedRag candidates(int passages) {
         require(passages >= 1, "candidates(passages) needs passages >= 1, got " + passages);
-        return with("candidates", passages);
+        return with(Settings::candidates).to(passages);
     }
 
     /** How many passages the reader gets, 1 to 12; 3 by default. Rating an answer calls it for each subset of them. */
@@ -215,13 +218,13 @@ public final class DecentralizedRag {
         require(
                 passages >= 1 && passages <= MAX_READ,
                 "read(passages) needs 1 to " + MAX_READ + " passages, got " + passages);
-        return with("read", passages);
+        return with(Settings::read).to(passages);
     }
 
     /** The weight of reliability against the match, 0 to 1; 0.5 by default. */
     public DecentralizedRag weight(double weight) {
         require(weight >= 0 && weight <= 1, "weight(weight) needs 0 <= weight <= 1, got " + weight);
-        return with("weight", weight);
+        return with(Settings::weight).to(weight);
     }
 
     /**
@@ -230,7 +233,7 @@ public final class DecentralizedRag {
      */
     public DecentralizedRag keyFile(Path file) {
         require(file != null, "keyFile(file) needs a file, got null");
-        return with("key", SigningKey.of(file));
+        return with(Settings::key).to(SigningKey.of(file));
     }
 
     /** A service with equal scores for all sources. The seed draws sources and breaks ties. */

@@ -2,7 +2,7 @@ package grapevine.studies;
 
 import static grapevine.base.Records.require;
 
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.data.Samples;
@@ -136,27 +136,27 @@ public record FewShotClustering(
 
     /** A copy whose random tasks have this many queries per class. */
     public FewShotClustering queries(int queries) {
-        return Records.with(this, "queries", queries);
+        return Change.of(this, FewShotClustering::queries).to(queries);
     }
 
     /** A copy with this many neighbours of each example. */
     public FewShotClustering neighbours(int neighbours) {
-        return Records.with(this, "neighbours", neighbours);
+        return Change.of(this, FewShotClustering::neighbours).to(neighbours);
     }
 
     /** A copy that moves the prototypes at most this often. */
     public FewShotClustering iterations(int iterations) {
-        return Records.with(this, "iterations", iterations);
+        return Change.of(this, FewShotClustering::iterations).to(iterations);
     }
 
     /** A copy that scales examples to length 1, or keeps their lengths. */
     public FewShotClustering normalised(boolean normalised) {
-        return Records.with(this, "normalised", normalised);
+        return Change.of(this, FewShotClustering::normalised).to(normalised);
     }
 
     /** A copy that moves the queries to the mean of the support, or leaves them, as it should for unequal classes. */
     public FewShotClustering shifted(boolean shifted) {
-        return Records.with(this, "shifted", shifted);
+        return Change.of(this, FewShotClustering::shifted).to(shifted);
     }
 
     /** Classifies the queries, whose own labels are not read. */

@@ -2,6 +2,8 @@ package grapevine.studies;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.Change;
+import grapevine.base.Component;
 import grapevine.base.Records;
 import grapevine.core.History;
 import grapevine.core.Measurement;
@@ -55,67 +57,71 @@ public final class GbrlTrainer {
         this.settings = settings;
     }
 
-    private GbrlTrainer with(String name, Object value, boolean valid, String needed) {
-        require(valid, name + "(value) needs " + needed + ", got " + value);
-        return new GbrlTrainer(environment, learner, Records.with(settings, name, value));
+    private <T> GbrlTrainer with(Component<PpoSettings, T> setting, T value, boolean valid, String needed) {
+        require(valid, Component.name(setting) + "(value) needs " + needed + ", got " + value);
+        return new GbrlTrainer(
+                environment, learner, Change.of(settings, setting).to(value));
     }
 
-    private GbrlTrainer withCount(String name, int value, int most) {
-        return with(name, value, value >= 1 && value <= most, "a number from 1 to " + most);
+    private GbrlTrainer withCount(Component<PpoSettings, Integer> setting, int value, int most) {
+        return with(setting, value, value >= 1 && value <= most, "a number from 1 to " + most);
     }
 
-    private GbrlTrainer withShare(String name, double value) {
-        return with(name, value, value >= 0 && value <= 1, "a number from 0 to 1");
+    private GbrlTrainer withShare(Component<PpoSettings, Double> setting, double value) {
+        return with(setting, value, value >= 0 && value <= 1, "a number from 0 to 1");
     }
 
     /** The learning rate of the trees' logits, by default 0.1; or that of Adam for both networks, 0.003. */
     public GbrlTrainer learningRate(double rate) {
-        return with("learningRate", rate, rate > 0 && Double.isFinite(rate), "a finite number > 0");
+        return with(PpoSettings::learningRate, rate, rate > 0 && Double.isFinite(rate), "a finite number > 0");
     }
 
     /** The learning rate of the trees' values, from 0 to 1; by default 0.1. */
     public GbrlTrainer criticRate(double rate) {
-        return withShare("criticRate", rate);
+        return withShare(PpoSettings::criticRate, rate);
     }
 
     /** The depth of each tree; by default 4. */
     public GbrlTrainer depth(int depth) {
-        return withCount("depth", depth, MAX_DEPTH);
+        return withCount(PpoSettings::depth, depth, MAX_DEPTH);
     }
 
     /** The steps of the environment between two updates of the policy; by default 1,024. */
     public GbrlTrainer rollout(int steps) {
-        return withCount("rollout", steps, MAX_ROLLOUT);
+        return withCount(PpoSettings::rollout, steps, MAX_ROLLOUT);
     }
 
     /** The passes over each rollout; by default 4. */
     public GbrlTrainer epochs(int epochs) {
-        return withCount("epochs", epochs, MAX_EPOCHS);
+        return withCount(PpoSettings::epochs, epochs, MAX_EPOCHS);
     }
 
     /** The steps that one tree is fitted to, by default 256; or those in one step of Adam, 64. */
     public GbrlTrainer batch(int steps) {
-        return withCount("batch", steps, MAX_ROLLOUT);
+        return withCount(PpoSettings::batch, steps, MAX_ROLLOUT);
     }
 
     /** The discount gamma of later rewards; by default 0.99. */
     public GbrlTrainer discount(double gamma) {
-        return withShare("discount", gamma);
+        return withShare(PpoSettings::discount, gamma);
     }
 
     /** The lambda of the advantages: 0 trusts the critic, 1 the rewards that followed; by default 0.95. */
     public GbrlTrainer lambda(double lambda) {
-        return withShare("lambda", lambda);
+        return withShare(PpoSettings::lambda, lambda);
     }
 
     /** The weight of a bonus for the policy's entropy, which keeps it exploring; by default 0. */
     public GbrlTrainer entropy(double weight) {
-        return with("entropy", weight, weight >= 0 && Double.isFinite(weight), "a finite number >= 0");
+        return with(PpoSettings::entropy, weight, weight >= 0 && Double.isFinite(weight), "a finite number >= 0");
     }
 
     /** Whether advantages are standardised, and rewards divided by the size of the returns; by default they are. */
     public GbrlTrainer normalize(boolean normalize) {
-        return new GbrlTrainer(environment, learner, Records.with(settings, "normalize", normalize));
+        return new GbrlTrainer(
+                environment,
+                learner,
+                Change.of(settings, PpoSettings::normalize).to(normalize));
     }
 
     /**

@@ -3,7 +3,8 @@ package grapevine.studies;
 import static grapevine.base.Records.require;
 import static grapevine.studies.internal.DoubleVectors.checked;
 
-import grapevine.base.Records;
+import grapevine.base.Change;
+import grapevine.base.Component;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.studies.internal.Progress;
@@ -51,8 +52,8 @@ public final class InputSearch {
         this.problem = problem;
     }
 
-    private InputSearch with(String part, Object value) {
-        return new InputSearch(method, Records.with(problem, part, value));
+    private <T> Change<InputSearch, T> with(Component<Problem, T> part) {
+        return value -> new InputSearch(method, Change.of(problem, part).to(value));
     }
 
     private static Criterion ofOutputs(String call, ToDoubleFunction<double[]> function) {
@@ -67,22 +68,34 @@ public final class InputSearch {
 
     /** Seeks the highest value of a function of the outputs, such as {@code y -> y[0]}. */
     public InputSearch maximize(ToDoubleFunction<double[]> objective) {
-        return with("objective", ofOutputs(MAXIMIZE, objective)).with("sign", 1);
+        return with(Problem::objective)
+                .to(ofOutputs(MAXIMIZE, objective))
+                .with(Problem::sign)
+                .to(1);
     }
 
     /** Seeks the highest value of a function of the input and the outputs, such as {@code (x, y) -> y[0] - x[2]}. */
     public InputSearch maximize(ToDoubleBiFunction<double[], double[]> objective) {
-        return with("objective", ofBoth(MAXIMIZE, objective)).with("sign", 1);
+        return with(Problem::objective)
+                .to(ofBoth(MAXIMIZE, objective))
+                .with(Problem::sign)
+                .to(1);
     }
 
     /** Seeks the lowest value of a function of the outputs. */
     public InputSearch minimize(ToDoubleFunction<double[]> objective) {
-        return with("objective", ofOutputs(MINIMIZE, objective)).with("sign", -1);
+        return with(Problem::objective)
+                .to(ofOutputs(MINIMIZE, objective))
+                .with(Problem::sign)
+                .to(-1);
     }
 
     /** Seeks the lowest value of a function of the input and the outputs. */
     public InputSearch minimize(ToDoubleBiFunction<double[], double[]> objective) {
-        return with("objective", ofBoth(MINIMIZE, objective)).with("sign", -1);
+        return with(Problem::objective)
+                .to(ofBoth(MINIMIZE, objective))
+                .with(Problem::sign)
+                .to(-1);
     }
 
     /** Adds a function of the outputs that must be at most 0: {@code y -> y[1] - 65} keeps y[1] at most 65. */
@@ -96,9 +109,8 @@ public final class InputSearch {
     }
 
     private InputSearch adding(Criterion constraint) {
-        return with(
-                "constraints",
-                Stream.concat(problem.constraints().stream(), Stream.of(constraint))
+        return with(Problem::constraints)
+                .to(Stream.concat(problem.constraints().stream(), Stream.of(constraint))
                         .toList());
     }
 
@@ -114,12 +126,12 @@ public final class InputSearch {
         double[] high = checked(needs + "upper bounds", upper, low.length);
         for (int k = 0; k < low.length; k++)
             require(low[k] <= high[k], needs + "lower <= upper, got " + low[k] + " > " + high[k] + " at index " + k);
-        return with("lower", low).with("upper", high);
+        return with(Problem::lower).to(low).with(Problem::upper).to(high);
     }
 
     /** Starts here instead of at the centre of the bounds. The start may violate the constraints. */
     public InputSearch from(double... start) {
-        return with("start", checked("from(start) needs a start", start));
+        return with(Problem::start).to(checked("from(start) needs a start", start));
     }
 
     /**

@@ -3,7 +3,7 @@ package grapevine.studies;
 import static grapevine.base.Records.require;
 
 import ai.djl.nn.Block;
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.core.History;
 import grapevine.data.Partition;
 import grapevine.data.Samples;
@@ -186,23 +186,24 @@ public record KnexaFederation(
                 "clients(count, model) needs a count from 1 to " + room + ", got " + count);
         List<Model> all = new ArrayList<>(clients);
         all.addAll(Collections.nCopies(count, model));
-        return Records.with(this, "clients", all);
+        return Change.of(this, KnexaFederation::clients).to(all);
     }
 
     /** With another split of the training examples, such as {@code new Dirichlet(0.1)}. */
     public KnexaFederation partition(Partition partition) {
-        return Records.with(this, "partition", partition);
+        return Change.of(this, KnexaFederation::partition).to(partition);
     }
 
     /** With this share of each client's examples as the transfer set. */
     public KnexaFederation transferShare(double share) {
-        return Records.with(Records.with(this, "transferShare", share), "transferSet", null);
+        return Change.of(Change.of(this, KnexaFederation::transferShare).to(share), KnexaFederation::transferSet)
+                .to(null);
     }
 
     /** With a copy of these examples as the transfer set. They are encoded like the data; their labels are ignored. */
     public KnexaFederation transferSet(Samples examples) {
         require(examples != null, "transferSet(examples) needs examples, got null");
-        return Records.with(this, "transferSet", examples);
+        return Change.of(this, KnexaFederation::transferSet).to(examples);
     }
 
     private static Samples unlabelledCopy(Samples examples) {
@@ -215,47 +216,47 @@ public record KnexaFederation(
 
     /** With pairs that are chosen in another way. */
     public KnexaFederation pairing(Pairing pairing) {
-        return Records.with(this, "pairing", pairing);
+        return Change.of(this, KnexaFederation::pairing).to(pairing);
     }
 
     /** With this weight on pairs of which the matchmaker knows little. */
     public KnexaFederation exploration(double beta) {
-        return Records.with(this, "exploration", beta);
+        return Change.of(this, KnexaFederation::exploration).to(beta);
     }
 
     /** With at most this many pairs per round; with 0, clients train alone. */
     public KnexaFederation pairs(int count) {
-        return Records.with(this, "pairs", count);
+        return Change.of(this, KnexaFederation::pairs).to(count);
     }
 
     /** With this many steps of each client on its own examples per round. */
     public KnexaFederation localSteps(int steps) {
-        return Records.with(this, "localSteps", steps);
+        return Change.of(this, KnexaFederation::localSteps).to(steps);
     }
 
     /** With this many steps of a student per exchange. */
     public KnexaFederation distillationSteps(int steps) {
-        return Records.with(this, "distillationSteps", steps);
+        return Change.of(this, KnexaFederation::distillationSteps).to(steps);
     }
 
     /** With this many own examples per step, and as many transfer examples. */
     public KnexaFederation batch(int size) {
-        return Records.with(this, "batch", size);
+        return Change.of(this, KnexaFederation::batch).to(size);
     }
 
     /** With another learning rate of Adam. */
     public KnexaFederation learningRate(double rate) {
-        return Records.with(this, "learningRate", rate);
+        return Change.of(this, KnexaFederation::learningRate).to(rate);
     }
 
     /** With this weight of the teacher in (1). */
     public KnexaFederation alpha(double alpha) {
-        return Records.with(this, "alpha", alpha);
+        return Change.of(this, KnexaFederation::alpha).to(alpha);
     }
 
     /** With another temperature in (1). */
     public KnexaFederation temperature(double T) {
-        return Records.with(this, "temperature", T);
+        return Change.of(this, KnexaFederation::temperature).to(T);
     }
 
     /**

@@ -2,8 +2,9 @@ package grapevine.studies;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.Change;
+import grapevine.base.Component;
 import grapevine.base.Quoted;
-import grapevine.base.Records;
 import grapevine.data.tables.loading.NamedColumns;
 import grapevine.data.text.WordCounts;
 import grapevine.studies.internal.Embeddings;
@@ -127,31 +128,31 @@ public final class MethodSelector {
         }
     }
 
-    private MethodSelector with(String setting, Object value) {
-        return new MethodSelector(timings, Records.with(settings, setting, value));
+    private <T> Change<MethodSelector, T> with(Component<Settings, T> setting) {
+        return value -> new MethodSelector(timings, Change.of(settings, setting).to(value));
     }
 
     /** Turns descriptions into vectors with a language model, such as a {@code TextEmbedding}, instead of counting words. */
     public MethodSelector embedding(Function<String, double[]> embedding) {
         require(embedding != null, "embedding(embedding) needs a function, got null");
-        return with("embedding", new Embeddings("embedding(embedding)", embedding));
+        return with(Settings::embedding).to(new Embeddings("embedding(embedding)", embedding));
     }
 
     /** Whether the numbers in a description, as in "8 texts" or "7B parameters", are features too; true by default. */
     public MethodSelector numbers(boolean numbers) {
-        return with("numbers", numbers);
+        return with(Settings::numbers).to(numbers);
     }
 
     /** Predicts with this many boosted trees of depth 4; 100 by default. */
     public MethodSelector trees(int trees) {
         require(trees >= 1 && trees <= MAX_TREES, "trees(trees) needs 1 to " + MAX_TREES + " trees, got " + trees);
-        return with("trees", trees).with("neighbours", 0);
+        return with(Settings::trees).to(trees).with(Settings::neighbours).to(0);
     }
 
     /** Predicts with the mean of this many nearest cases instead. */
     public MethodSelector neighbours(int cases) {
         require(cases >= 1, "neighbours(cases) needs cases >= 1, got " + cases);
-        return with("neighbours", cases);
+        return with(Settings::neighbours).to(cases);
     }
 
     /**
@@ -160,9 +161,8 @@ public final class MethodSelector {
      */
     public MethodSelector methods(String... methods) {
         require(methods != null && methods.length > 0, "methods(methods) needs at least 1 method, got none");
-        return with(
-                "methods",
-                Arrays.stream(methods)
+        return with(Settings::methods)
+                .to(Arrays.stream(methods)
                         .map(method -> described("methods(methods)", method))
                         .distinct()
                         .toList());

@@ -2,7 +2,7 @@ package grapevine.studies;
 
 import static grapevine.base.Records.require;
 
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.core.History;
 import grapevine.studies.internal.Steps;
 import grapevine.studies.internal.sapo.SwarmRounds;
@@ -108,17 +108,17 @@ public record SapoSwarm(
                 "clients(count, policy) needs a count from 1 to " + room + ", got " + count);
         List<LongFunction<? extends TextPolicy>> all = new ArrayList<>(clients);
         all.addAll(Collections.nCopies(count, policy));
-        return Records.with(this, "clients", all);
+        return Change.of(this, SapoSwarm::clients).to(all);
     }
 
     /** With this many prompts per client and round. */
     public SapoSwarm tasks(int count) {
-        return Records.with(this, "tasks", count);
+        return Change.of(this, SapoSwarm::tasks).to(count);
     }
 
     /** With this many answers to each prompt. */
     public SapoSwarm answers(int count) {
-        return Records.with(this, "answers", count);
+        return Change.of(this, SapoSwarm::answers).to(count);
     }
 
     /** With clients that learn from this many own and shared groups per round; {@code (8, 0)} is GRPO without sharing. */

@@ -3,7 +3,8 @@ package grapevine.studies;
 import static grapevine.base.Records.require;
 import static grapevine.lab.setup.Arguments.required;
 
-import grapevine.base.Records;
+import grapevine.base.Change;
+import grapevine.base.Component;
 import grapevine.studies.SocialNetwork.Like;
 import grapevine.studies.internal.Progress;
 import grapevine.studies.internal.recommendation.LikeWindows;
@@ -73,8 +74,8 @@ public final class TrustRecommender {
         plain = options.trust || gossip != null ? null : Salsa.plain(network.likes, network.items.size());
     }
 
-    private TrustRecommender with(String option, Object value) {
-        return new TrustRecommender(network, Records.with(options, option, value), gossip);
+    private <T> Change<TrustRecommender, T> with(Component<Options, T> option) {
+        return value -> new TrustRecommender(network, Change.of(options, option).to(value), gossip);
     }
 
     /** Sets alpha, in (0, 1), for both kinds of walk: the larger, the nearer they stay to the user. */
@@ -86,29 +87,29 @@ public final class TrustRecommender {
     public TrustRecommender end(double trust, double salsa) {
         for (double alpha : new double[] {trust, salsa})
             require(alpha > 0 && alpha < 1, "end(alpha) needs 0 < alpha < 1, got " + alpha);
-        return with("trustEnd", trust).with("salsaEnd", salsa);
+        return with(Options::trustEnd).to(trust).with(Options::salsaEnd).to(salsa);
     }
 
     /** Sets beta, from 0 to 1: the share of its score that a user or item behind a bridge loses. */
     public TrustRecommender decay(double beta) {
         require(beta >= 0 && beta <= 1, "decay(beta) needs 0 <= beta <= 1, got " + beta);
-        return with("decay", beta);
+        return with(Options::decay).to(beta);
     }
 
     /** Sets the number of walks of each kind per user, from 1 to 100,000. */
     public TrustRecommender walks(int count) {
         require(count >= 1 && count <= MAX_WALKS, "walks(count) needs a count from 1 to 100000, got " + count);
-        return with("walks", count);
+        return with(Options::walks).to(count);
     }
 
     /** Sets whether trust counts; if not, t_u = 1 in (3), which with {@code decay(0)} is plain personalized SALSA. */
     public TrustRecommender trust(boolean counts) {
-        return with("trust", counts);
+        return with(Options::trust).to(counts);
     }
 
     /** Sets the source of all randomness. A user's result does not depend on who was asked for before. */
     public TrustRecommender seed(long seed) {
-        TrustRecommender seeded = with("seed", seed);
+        TrustRecommender seeded = with(Options::seed).to(seed);
         return gossip == null ? seeded : seeded.gossip(gossip.window, gossip.likesPerRound, gossip.rounds);
     }
 

@@ -12,6 +12,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import grapevine.base.stored.Added;
 import grapevine.base.stored.Persistent;
+import grapevine.base.stored.StoredComponents;
 import grapevine.base.stored.Transient;
 import grapevine.checkpoint.RunState;
 import grapevine.lab.formats.StoredNames;
@@ -99,9 +100,9 @@ class StoredTypesTest {
             else
                 assertEquals(
                         parts,
-                        Stream.of(type.getRecordComponents())
+                        StoredComponents.of(type).stream()
                                 .filter(component -> !component.isAnnotationPresent(Transient.class))
-                                .map(StoredTypesTest::text)
+                                .map(component -> text(type, component))
                                 .filter(part -> !part.startsWith("@Added") || parts.contains(part))
                                 .toList(),
                         type + " needs @Added on new components; see RELEASING.md");
@@ -123,8 +124,8 @@ class StoredTypesTest {
                 .toList();
     }
 
-    private static String text(RecordComponent component) {
-        Added added = component.getAnnotation(Added.class);
+    private static String text(Class<?> type, RecordComponent component) {
+        Added added = StoredComponents.added(type, component).orElse(null);
         return (added == null ? "" : "@Added(" + added.value() + ") ")
                 + component.getType().getSimpleName() + " " + component.getName();
     }

@@ -4,12 +4,14 @@ import com.google.gson.Gson;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Converts between the components that a record has and those that files hold; see {@link Added}. */
 public final class StoredComponents {
@@ -17,8 +19,8 @@ public final class StoredComponents {
         @Override
         protected Map<String, Object> computeValue(Class<?> type) {
             Map<String, Object> defaults = new HashMap<>();
-            for (RecordComponent component : type.getRecordComponents()) {
-                Added added = component.getAnnotation(Added.class);
+            for (RecordComponent component : of(type)) {
+                Added added = added(type, component).orElse(null);
                 if (added != null) defaults.put(component.getName(), parse(added.value(), component));
                 else if (component.isAnnotationPresent(Transient.class)) defaults.put(component.getName(), null);
             }
@@ -27,6 +29,30 @@ public final class StoredComponents {
     };
 
     private StoredComponents() {}
+
+    /** The components of a record in the order of its files, with those of {@link Inlined} groups in their place. */
+    public static List<RecordComponent> of(Class<?> type) {
+        List<String> order = order(type);
+        return Arrays.stream(type.getRecordComponents())
+                .flatMap(
+                        part -> part.isAnnotationPresent(Inlined.class) ? of(part.getType()).stream() : Stream.of(part))
+                .sorted(Comparator.comparingInt(
+                        part -> order.contains(part.getName()) ? order.indexOf(part.getName()) : order.size()))
+                .toList();
+    }
+
+    /** The names in a record's {@link StoredOrder}; none if it has none. */
+    public static List<String> order(Class<?> type) {
+        StoredOrder order = type.getAnnotation(StoredOrder.class);
+        return order == null ? List.of() : List.of((order.always() + " " + order.then()).split(" "));
+    }
+
+    /** The mark of a component that files of this record may lack. */
+    public static Optional<Added> added(Class<?> type, RecordComponent component) {
+        StoredOrder order = type.getAnnotation(StoredOrder.class);
+        boolean always = order != null && List.of(order.always().split(" ")).contains(component.getName());
+        return Optional.ofNullable(always ? null : component.getAnnotation(Added.class));
+    }
 
     private static Object parse(String json, RecordComponent component) {
         if (json.equals("null")) return component.getType() == Optional.class ? Optional.empty() : null;
@@ -59,9 +85,7 @@ public final class StoredComponents {
 
     /** The first name that is no component of the record, as in a file of a later version. */
     public static Optional<String> unknown(Class<?> type, Collection<String> names) {
-        List<String> known = Arrays.stream(type.getRecordComponents())
-                .map(RecordComponent::getName)
-                .toList();
+        List<String> known = of(type).stream().map(RecordComponent::getName).toList();
         return names.stream().filter(name -> !known.contains(name)).findFirst();
     }
 }

@@ -2,8 +2,9 @@ package grapevine.charts.figure;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.core.History;
+import grapevine.core.Subject;
 import grapevine.core.measures.SeedCount;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,7 +31,8 @@ public final class MissingSeeds {
 
     /** The same measurements with another note. */
     public static History with(History run, String note) {
-        return new History(run.rows(), Records.with(run.subject(), "missingSeeds", note));
+        return new History(
+                run.rows(), Change.of(run.subject(), Subject::missingSeeds).to(note));
     }
 
     /** Stands for an average that is not drawn, and says why. */

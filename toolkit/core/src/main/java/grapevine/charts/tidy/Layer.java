@@ -2,8 +2,8 @@ package grapevine.charts.tidy;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.Change;
 import grapevine.base.Quoted;
-import grapevine.base.Records;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -188,6 +188,6 @@ public record Layer(
     }
 
     public Layer between(DataColumn low, DataColumn high) {
-        return Records.with(this, "interval", List.of(low, high));
+        return Change.of(this, Layer::interval).to(List.of(low, high));
     }
 }

@@ -1,6 +1,6 @@
 package grapevine.charts.tidy;
 
-import grapevine.base.Records;
+import grapevine.base.Changeable;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  * @param kind that of a sweep's own numbers; empty if they decide
  * @param bins about how many a histogram has; 0 if the numbers decide
  */
-public record PlotOptions(List<Layer> layers, List<Reference> references, Optional<PlotKind> kind, int bins) {
+public record PlotOptions(List<Layer> layers, List<Reference> references, Optional<PlotKind> kind, int bins)
+        implements Changeable<PlotOptions> {
 
     public static final PlotOptions NONE = new PlotOptions(List.of(), List.of(), Optional.empty(), 0);
 
@@ -28,31 +29,26 @@ public record PlotOptions(List<Layer> layers, List<Reference> references, Option
         public static final Reference ZERO = new Reference("", "", OptionalDouble.of(0), x -> 0);
     }
 
-    public PlotOptions with(String component, Object value) {
-        return Records.with(this, component, value);
-    }
-
     /** With another layer, which is drawn as the one before it unless it is a function. */
     public PlotOptions and(Layer layer) {
         Optional<PlotKind> before = layers.isEmpty() || layer.source() == Layer.Source.FUNCTION
                 ? Optional.empty()
                 : layers.get(layers.size() - 1).kind();
         Layer added = before.isPresent() ? layer.drawn(before, false) : layer;
-        return with("layers", Stream.concat(layers.stream(), Stream.of(added)).toList());
+        return with(PlotOptions::layers)
+                .to(Stream.concat(layers.stream(), Stream.of(added)).toList());
     }
 
     public PlotOptions and(Reference line) {
-        return with(
-                "references",
-                Stream.concat(references.stream(), Stream.of(line)).toList());
+        return with(PlotOptions::references)
+                .to(Stream.concat(references.stream(), Stream.of(line)).toList());
     }
 
     /** Gives a kind to the layers that no call has given one; if there are none, to all. */
     public PlotOptions drawn(PlotKind how) {
         boolean all = layers.stream().allMatch(Layer::settled);
-        return with(
-                "layers",
-                layers.stream()
+        return with(PlotOptions::layers)
+                .to(layers.stream()
                         .map(layer -> all || !layer.settled() ? layer.drawn(Optional.of(how), true) : layer)
                         .toList());
     }

@@ -1,6 +1,6 @@
 package grapevine.charts.tidy;
 
-import grapevine.base.Records;
+import grapevine.base.Changeable;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -20,16 +20,13 @@ public record PlotRoles(
         List<String> labels,
         boolean curves,
         List<Integer> rounds,
-        List<String> baseline) {
+        List<String> baseline)
+        implements Changeable<PlotRoles> {
     /** The factor that is coloured first. */
     public static final String ALGORITHM = "algorithm";
 
     public static PlotRoles of(String x, List<String> ys, boolean curves) {
         return new PlotRoles(x, ys, List.of(), List.of(), List.of(), curves, List.of(), List.of());
-    }
-
-    public PlotRoles with(String role, Object columns) {
-        return Records.with(this, role, columns);
     }
 
     /** All columns that are named. */

@@ -1,6 +1,6 @@
 package grapevine.core.evaluation;
 
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.measures.MetricTable;
@@ -70,7 +70,7 @@ public final class TestSample {
         for (String metric : full.values().keySet())
             if (MetricTable.readsTestSet(metric) || Double.compare(full.mean(metric), last.mean(metric)) != 0)
                 values.put(metric + FULL, full.counted(metric));
-        return endingWith(history, Records.with(last, "values", values));
+        return endingWith(history, Change.of(last, Measurement::values).to(values));
     }
 
     /** The last row of such a history with its means on the whole test set, under their usual names. */
@@ -81,10 +81,10 @@ public final class TestSample {
             means.put(metric, last.counted(last.values().containsKey(metric + FULL) ? metric + FULL : metric));
         last.values().keySet().forEach(metric -> means.remove(metric + FULL));
         means.remove(SIZE);
-        Measurement full = Records.with(last, "values", means);
+        Measurement full = Change.of(last, Measurement::values).to(means);
         return last.crashed() == null
                 ? full
-                : Records.with(full, "crashed", last.crashed().at(Map.of()));
+                : Change.of(full, Measurement::crashed).to(last.crashed().at(Map.of()));
     }
 
     /** The history with {@link #finalScores(Measurement)} as its last row. */
@@ -103,7 +103,7 @@ public final class TestSample {
         Map<String, double[]> values = new LinkedHashMap<>(last.values());
         for (String metric : metrics)
             if (values.containsKey(metric)) values.put(metric + FULL, new double[] {full.mean(metric)});
-        return Records.with(last, "values", values);
+        return Change.of(last, Measurement::values).to(values);
     }
 
     private static History endingWith(History history, Measurement last) {

@@ -1,6 +1,6 @@
 package grapevine.core.gradients;
 
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.base.stored.Persistent;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,7 @@ public record Exposure(
 
     /** A copy without a finite epsilon. */
     public Exposure unbounded(String cause) {
-        return Records.with(this, "causes", plus(causes, cause));
+        return Change.of(this, Exposure::causes).to(plus(causes, cause));
     }
 
     /** A sentence on why epsilon is infinite, if this is the reason. */

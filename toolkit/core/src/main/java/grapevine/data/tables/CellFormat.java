@@ -2,6 +2,8 @@ package grapevine.data.tables;
 
 import grapevine.base.Quoted;
 import grapevine.base.Records;
+import grapevine.base.stored.Added;
+import grapevine.base.stored.Persistent;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -14,7 +16,8 @@ import java.util.Set;
  * @param dayFirst whether 01/02/2024 is in February; null: inferred
  * @param missing further marks for a missing value
  */
-public record CellFormat(String decimal, Boolean dayFirst, List<String> missing) {
+@Persistent("saved runs, pictures, sweep keys and job files")
+public record CellFormat(@Added String decimal, @Added Boolean dayFirst, @Added("[]") List<String> missing) {
     /** The user says nothing. */
     public static final CellFormat AUTO = new CellFormat(null, null, List.of());
 

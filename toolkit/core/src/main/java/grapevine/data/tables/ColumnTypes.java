@@ -137,7 +137,7 @@ public record ColumnTypes(String table, TableOptions options, Report report) {
                         + (column.invalid() > 0 && column.valid() > column.invalid()
                                 ? ", or missing(marks) if it marks a gap"
                                 : ""));
-        if (!options.fillMissing()) column.reportMissing(report, "a value", cell -> fillOrLeaveOut(name));
+        if (!options.columns().fillMissing()) column.reportMissing(report, "a value", cell -> fillOrLeaveOut(name));
         if (!column.unit().isEmpty())
             report.note("read {} as numbers in " + column.unit() + "; words(columns) overrules", name);
         if (column.type() == ColumnEncoding.Type.NUMBER
@@ -177,7 +177,7 @@ public record ColumnTypes(String table, TableOptions options, Report report) {
             report.problem(table + " needs words that repeat in " + name + ", got " + count + " different ones in "
                     + column.known() + " rows, such as "
                     + Cells.shown(column.words().get(0)) + remedy);
-        else if (!options.fillMissing())
+        else if (!options.columns().fillMissing())
             column.reportMissing(
                     report,
                     "a value",

@@ -1,5 +1,6 @@
 package grapevine.data.tables;
 
+import grapevine.base.Changeable;
 import grapevine.base.Records;
 import grapevine.base.stored.Added;
 import grapevine.base.stored.Persistent;
@@ -53,7 +54,8 @@ public record Metadata(
         @Added("[]") List<Long> hashes,
         @Added("[]") List<Long> groupHashes,
         @Added("{examples: 1, replaces: false, clients: 1, estimates: [], delta: 0, causes: []}") Exposure exposure,
-        @Transient List<SourceInputs> inputs) {
+        @Transient List<SourceInputs> inputs)
+        implements Changeable<Metadata> {
     /** Nothing is known. */
     public static final Metadata NONE = new Metadata(
             List.of(),
@@ -89,23 +91,26 @@ public record Metadata(
     public Metadata scaled(int features, IntFunction<Scaling> scaling) {
         IntFunction<Scaling> both =
                 k -> (featureScales.isEmpty() ? Scaling.NONE : featureScales.get(k)).andThen(scaling.apply(k));
-        return with("featureScales", IntStream.range(0, features).mapToObj(both).toList());
+        return with(Metadata::featureScales)
+                .to(IntStream.range(0, features).mapToObj(both).toList());
     }
 
     /** Records that a further source has split the examples. */
     public Metadata splitBy(SourceInputs source) {
-        return with("inputs", Stream.concat(inputs.stream(), Stream.of(source)).toList());
+        return with(Metadata::inputs)
+                .to(Stream.concat(inputs.stream(), Stream.of(source)).toList());
     }
 
     /** Records that only the training examples at these positions remain, in this order. */
     public Metadata keeping(int[] positions) {
-        Metadata kept =
-                with("hashes", mixedAgain(hashes, positions)).with("groupHashes", mixedAgain(groupHashes, positions));
+        Metadata kept = with(Metadata::hashes)
+                .to(mixedAgain(hashes, positions))
+                .with(Metadata::groupHashes)
+                .to(mixedAgain(groupHashes, positions));
         return cuts.isEmpty()
                 ? kept
-                : kept.with(
-                        "origins",
-                        Arrays.stream(positions).mapToObj(this::origin).toList());
+                : kept.with(Metadata::origins)
+                        .to(Arrays.stream(positions).mapToObj(this::origin).toList());
     }
 
     /** A second draw with the same seed is then independent of the one that has left these positions. */

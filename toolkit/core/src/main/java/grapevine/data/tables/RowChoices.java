@@ -1,5 +1,6 @@
 package grapevine.data.tables;
 
+import grapevine.base.Changeable;
 import grapevine.base.Records;
 import grapevine.base.stored.Added;
 import grapevine.base.stored.Persistent;
@@ -19,7 +20,8 @@ import java.util.stream.Stream;
  */
 @Persistent("model files and job files")
 public record RowChoices(
-        List<String> latest, String groups, int length, int horizon, String series, @Added String split) {
+        List<String> latest, String groups, int length, int horizon, String series, @Added String split)
+        implements Changeable<RowChoices> {
 
     /** Each row is an example, and a random fifth is for testing. */
     public static final RowChoices NONE = new RowChoices(null, null, 0, 0, null, null);

@@ -41,8 +41,8 @@ public final class Schema {
         this.report = report;
         first = tables.get(0);
         types = new ColumnTypes(name, options, report);
-        words = positions(options.words());
-        keep = positions(options.keep());
+        words = positions(options.columns().words());
+        keep = positions(options.columns().keep());
         int labelAt = first.find(options.label()),
                 clientsAt = options.clients() == null ? -1 : first.find(options.clients());
         requireSameColumns(tables, report);
@@ -80,7 +80,7 @@ public final class Schema {
             else addFeature(c, c == last && features.isEmpty() && !forecasts);
             parts(c).forEach(TextColumn::release);
         }
-        if (report.problems() >= MANY_PROBLEMS && options.select().isEmpty())
+        if (report.problems() >= MANY_PROBLEMS && options.columns().select().isEmpty())
             report.remedy("if you need only some columns, name them with select(columns)");
         report.requireNoProblems();
         Records.require(
@@ -110,7 +110,7 @@ public final class Schema {
     /** A forecast also reads the labels in its window. */
     private void addEarlierLabels() {
         Records.require(
-                label.missing() == 0 || options.fillMissing(),
+                label.missing() == 0 || options.columns().fillMissing(),
                 name + " needs all values of " + Cells.shown(options.label()) + " as inputs of the forecasts, got "
                         + Cells.count(label.missing(), "gap") + "; call fillMissing(true)");
         add(label);

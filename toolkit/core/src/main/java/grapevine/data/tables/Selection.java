@@ -1,5 +1,6 @@
 package grapevine.data.tables;
 
+import grapevine.base.Changeable;
 import grapevine.base.Quoted;
 import grapevine.base.Records;
 import java.util.ArrayList;
@@ -42,7 +43,8 @@ public record Selection(
         Set<Category> categories,
         List<String> only,
         SettledDoubts settled,
-        boolean predicted) {
+        boolean predicted)
+        implements Changeable<Selection> {
 
     /** See {@link SettledDoubts#lenient}. */
     public boolean lenient() {
@@ -117,18 +119,18 @@ public record Selection(
     /** The columns for training. One of several files need not have those that are left out. */
     public static Selection of(TableOptions options, boolean several) {
         List<String> needed = new ArrayList<>(options.labels());
-        needed.addAll(options.words());
-        needed.addAll(options.keep());
-        needed.addAll(options.select());
+        needed.addAll(options.columns().words());
+        needed.addAll(options.columns().keep());
+        needed.addAll(options.columns().select());
         needed.addAll(options.settled().asWritten());
         needed.addAll(options.settled().dropColumns());
-        if (!several) needed.addAll(options.leaveOut());
+        if (!several) needed.addAll(options.columns().leaveOut());
         needed.addAll(options.otherColumns());
         return new Selection(
                 options.label(),
                 needed,
                 List.of(),
-                options.leaveOut().stream()
+                options.columns().leaveOut().stream()
                         .filter(name -> !name.equals(options.clients())
                                 && !options.rows().columns().contains(name))
                         .toList(),
@@ -139,12 +141,12 @@ public record Selection(
                 Advice.ALL,
                 null,
                 Set.of(),
-                options.select().isEmpty()
+                options.columns().select().isEmpty()
                         ? List.of()
                         : Stream.of(
                                         options.labels(),
-                                        options.select(),
-                                        options.keep(),
+                                        options.columns().select(),
+                                        options.columns().keep(),
                                         Stream.ofNullable(options.clients()).toList(),
                                         options.rows().columns())
                                 .flatMap(List::stream)
@@ -155,17 +157,21 @@ public record Selection(
 
     /** The same for a file whose folders give these columns. */
     public Selection besides(List<String> columns) {
-        return Records.with(this, "elsewhere", columns);
+        return with(Selection::elsewhere).to(columns);
     }
 
     /** The same if each row is read or skipped by its own cells, as differential privacy needs it. */
     public Selection rowByRow(Predicate<String> mayBeLabel) {
-        return Records.with(Records.with(knowing(Stream.empty()), "totals", Totals.LAST), "labels", mayBeLabel);
+        return knowing(Stream.empty())
+                .with(Selection::totals)
+                .to(Totals.LAST)
+                .with(Selection::labels)
+                .to(mayBeLabel);
     }
 
     /** The same with these {@link #categories}, unless no other file may decide about a row. */
     public Selection knowing(Stream<Category> known) {
-        return earlier || labels != null ? this : Records.with(this, "categories", known.collect(Collectors.toSet()));
+        return earlier || labels != null ? this : with(Selection::categories).to(known.collect(Collectors.toSet()));
     }
 
     /** Whether the cells of a column with this name are wanted. */

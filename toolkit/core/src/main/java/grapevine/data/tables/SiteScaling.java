@@ -1,5 +1,6 @@
 package grapevine.data.tables;
 
+import grapevine.base.Change;
 import grapevine.base.Records;
 import grapevine.base.stored.Persistent;
 import grapevine.data.privacy.NoisyStatistics;
@@ -57,7 +58,8 @@ public record SiteScaling(ColumnEncoding sites, List<List<Scaling>> scalings) {
             for (int site = 0; site < count; site++)
                 scalings.get(site).add(fit(pooled.get(c), own[site].toDoubleArray(), noisy));
         }
-        return new SiteScaling(fromFiles ? Records.with(sites.encoding, "name", COLUMN) : sites.encoding, scalings);
+        return new SiteScaling(
+                fromFiles ? Change.of(sites.encoding, ColumnEncoding::name).to(COLUMN) : sites.encoding, scalings);
     }
 
     /** What a site's rows cannot tell comes from all sites: the deviation of equal values, and the mean of none. */

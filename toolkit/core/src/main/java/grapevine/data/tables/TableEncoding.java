@@ -73,7 +73,7 @@ public record TableEncoding(
         return new TableEncoding(
                 label,
                 columns,
-                options.fillMissing(),
+                options.columns().fillMissing(),
                 options.format().missing(),
                 dialect,
                 edits,

@@ -2,6 +2,7 @@ package grapevine.inference.models;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.Change;
 import grapevine.base.Quoted;
 import grapevine.base.stored.Added;
 import grapevine.base.stored.Persistent;
@@ -9,12 +10,12 @@ import grapevine.data.Dataset;
 import grapevine.data.Derived;
 import grapevine.data.LibSvm;
 import grapevine.data.Source;
-import grapevine.data.tables.CellEdits;
-import grapevine.data.tables.CellFormat;
 import grapevine.data.tables.ColumnEncoding;
 import grapevine.data.tables.FeatureRanges;
 import grapevine.data.tables.Metadata;
 import grapevine.data.tables.Scaling;
+import grapevine.data.tables.TableChoices;
+import grapevine.data.tables.TableCorrections;
 import grapevine.data.tables.TableEncoding;
 import grapevine.data.tables.loading.NewRows;
 import java.util.ArrayList;
@@ -157,13 +158,9 @@ public record InputEncoding(
     /** Rows with values by column name. Numbers that are typed into a call are in the model's units, so none is doubted. */
     public NewRows read(List<? extends Map<String, ?>> rows) {
         NewRows.Reader reader = rows("predict(row)");
-        return reader.with(
-                        CellFormat.AUTO,
-                        CellEdits.NONE,
-                        List.copyOf(reader.ranges().keySet()),
-                        List.of(),
-                        false)
-                .read(rows);
+        TableChoices trusting = Change.inGroup(TableChoices.NONE, TableCorrections::asWritten)
+                .to(List.copyOf(reader.ranges().keySet()));
+        return reader.with(trusting).read(rows);
     }
 
     /** The features of examples given as numbers. */

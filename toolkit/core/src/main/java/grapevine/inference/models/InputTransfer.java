@@ -3,7 +3,6 @@ package grapevine.inference.models;
 import static grapevine.base.Records.require;
 
 import grapevine.base.Quoted;
-import grapevine.base.Records;
 import grapevine.data.tables.Cells;
 import grapevine.data.tables.ColumnEncoding;
 import grapevine.data.tables.Scaling;
@@ -112,7 +111,8 @@ final class InputTransfer {
     /** The model for the wanted inputs; its weights stay bit for bit the same if these are the saved ones. */
     Predictor apply(Predictor model) {
         if (!model.description().input().equals(saved)) return model;
-        ModelDescription description = Records.with(model.description(), "input", wanted);
+        ModelDescription description =
+                model.description().with(ModelDescription::input).to(wanted);
         int[] positions = positions();
         boolean sameOrder =
                 Arrays.equals(positions, IntStream.range(0, wanted.width()).toArray());

@@ -3,6 +3,7 @@ package grapevine.inference.models;
 import static grapevine.base.Records.require;
 
 import ai.djl.nn.Block;
+import grapevine.base.Changeable;
 import grapevine.base.stored.Added;
 import grapevine.base.stored.Persistent;
 import grapevine.data.Dataset;
@@ -33,7 +34,8 @@ public record ModelDescription(
         String base,
         @Added Integer imageSize,
         @Added String encoder,
-        @Added SpentPrivacy privacy) {
+        @Added SpentPrivacy privacy)
+        implements Changeable<ModelDescription> {
     private static final int MAX_NAME = 1000; // characters
 
     public ModelDescription {

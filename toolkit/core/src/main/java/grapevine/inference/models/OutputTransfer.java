@@ -2,7 +2,6 @@ package grapevine.inference.models;
 
 import static grapevine.base.Records.require;
 
-import grapevine.base.Records;
 import grapevine.data.tables.Cells;
 import grapevine.data.tables.Scaling;
 import grapevine.inference.models.OutputEncoding.Kind;
@@ -75,7 +74,8 @@ final class OutputTransfer {
                 Arrays.stream(origins).anyMatch(origin -> origin >= 0)
                         || DenseLayer.all(model.weights()).size() > 1,
                 got + ", so none of its weights would be used; give them the same names, or leave startFrom out");
-        ModelDescription description = Records.with(model.description(), "output", wanted);
+        ModelDescription description =
+                model.description().with(ModelDescription::output).to(wanted);
         Optional<Predictor> rewritten = DenseLayer.last(model.weights(), before.size())
                 .filter(layer -> layer.isTrained(model))
                 .map(layer -> new DenseLayer(layer.name(), rows(layer.weight(), false), rows(layer.bias(), true)))

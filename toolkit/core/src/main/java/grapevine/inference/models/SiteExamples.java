@@ -2,8 +2,8 @@ package grapevine.inference.models;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.Change;
 import grapevine.base.Quoted;
-import grapevine.base.Records;
 import grapevine.data.Dataset;
 import grapevine.data.ImageFolder;
 import grapevine.data.Npz;
@@ -147,8 +147,9 @@ public record SiteExamples(Dataset data, String summary, List<String> notCovered
         InputEncoding input = model.input();
         if (!classes(model).isEmpty()) return new Dataset(name, input.shape(), classes(model), train, tested);
         Metadata scaled =
-                Records.with(Metadata.NONE, "targetScale", model.output().targetScale());
-        return Records.with(Dataset.numeric(name, input.shape(), train, tested), "metadata", scaled);
+                Metadata.NONE.with(Metadata::targetScale).to(model.output().targetScale());
+        return Change.of(Dataset.numeric(name, input.shape(), train, tested), Dataset::metadata)
+                .to(scaled);
     }
 
     private static List<String> classes(ModelDescription model) {

@@ -1,6 +1,6 @@
 package grapevine.inference.models;
 
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.data.tables.ColumnEncoding;
 import grapevine.data.tables.FeatureRanges;
 import grapevine.data.tables.TableEncoding;
@@ -56,13 +56,11 @@ public final class SortedCategories {
         List<ColumnEncoding> columns =
                 input.table().columns().stream().map(ColumnEncoding::sorted).toList();
         FeatureRanges ranges = input.ranges();
-        return Records.with(
-                model,
-                "input",
-                new InputEncoding(
+        return model.with(ModelDescription::input)
+                .to(new InputEncoding(
                         input.kind(),
                         input.shape(),
-                        Records.with(input.table(), "columns", columns),
+                        Change.of(input.table(), TableEncoding::columns).to(columns),
                         input.firstIndex(),
                         moved(input.scales()),
                         ranges == null ? null : new FeatureRanges(moved(ranges.low()), moved(ranges.high()))));

@@ -4,7 +4,6 @@ import static grapevine.base.Records.require;
 
 import ai.djl.nn.Block;
 import ai.djl.nn.Parameter;
-import grapevine.base.Records;
 import grapevine.data.tables.Cells;
 import grapevine.inference.safetensors.Tensor;
 import grapevine.tasks.models.AdaptedModel;
@@ -104,7 +103,10 @@ public final class WarmStart {
         if (wanted.writesText()) return Predictor.checked(wanted, block, file.weights(), engine);
         InputTransfer inputs = new InputTransfer(saved.input(), wanted.input());
         OutputTransfer outputs = new OutputTransfer(saved, wanted);
-        ModelDescription start = Records.with(Records.with(wanted, "input", inputs.start()), "output", outputs.start());
+        ModelDescription start = wanted.with(ModelDescription::input)
+                .to(inputs.start())
+                .with(ModelDescription::output)
+                .to(outputs.start());
         Predictor model =
                 Predictor.checked(start, start.architecture() == null ? block : start::block, file.weights(), engine);
         Optional<String> objection = OutputCheck.objection(file, model);

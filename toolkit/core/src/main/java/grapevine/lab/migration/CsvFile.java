@@ -152,8 +152,8 @@ record CsvFile(OldSplit split) implements ReaderRules.FileReader {
             if (!names.contains(label)) throw Reading.bad(file, 1, "the label column " + Quoted.of(label), names);
             List<Column> columns = new ArrayList<>(List.of(new Column(label, true)));
             for (String name : names)
-                if (!name.equals(label) && !options.leaveOut().contains(name))
-                    columns.add(new Column(name, options.words().contains(name)));
+                if (!name.equals(label) && !options.columns().leaveOut().contains(name))
+                    columns.add(new Column(name, options.columns().words().contains(name)));
             int[] places = columns.stream()
                     .mapToInt(column -> names.indexOf(column.name))
                     .toArray();

@@ -133,12 +133,12 @@ public final class OldData {
 
     /** Release 0.3 let quotes enclose cells in every file. */
     private static Source quoted(Source source) {
-        return source instanceof Csv csv && csv.quotes() == null ? csv.quotes(true) : source;
+        return source instanceof Csv csv && csv.fileChoices().quotes() == null ? csv.quotes(true) : source;
     }
 
     /** Up to 0.8.0, one byte that is not UTF-8 made all of a file Windows-1252. */
     private static Source western(Source source) {
-        return source instanceof Csv csv && csv.charset() == null ? csv.charset("windows-1252") : source;
+        return source instanceof Csv csv && csv.fileChoices().charset() == null ? csv.charset("windows-1252") : source;
     }
 
     /** Releases 0.1 and 0.2 read plain CSV, and the labels of LIBSVM files as classes. */

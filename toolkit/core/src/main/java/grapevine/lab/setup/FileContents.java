@@ -86,8 +86,13 @@ public final class FileContents {
         List<Csv> tables =
                 within(data).filter(Csv.class::isInstance).map(Csv.class::cast).toList();
         for (Csv csv : tables)
-            for (Path file : new SiteFiles(csv.file(), csv.test(), csv.files(), csv.pairs(), csv.rules()).all())
-                add.accept(isIn(csv.test(), file) ? csv.test() : csv.file(), file);
+            for (Path file : new SiteFiles(
+                            csv.file(),
+                            csv.test(),
+                            csv.fileChoices().files(),
+                            csv.fileChoices().pairs(),
+                            csv.rules())
+                    .all()) add.accept(isIn(csv.test(), file) ? csv.test() : csv.file(), file);
         if (tables.isEmpty())
             within(data).filter(Path.class::isInstance).forEach(path -> add.accept((Path) path, (Path) path));
     }

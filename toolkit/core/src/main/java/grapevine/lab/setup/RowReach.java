@@ -140,8 +140,10 @@ public final class RowReach {
 
     private static boolean declaresClasses(Source source) {
         if (source instanceof CsvTexts texts) return declaresClasses(texts.table());
-        if (source instanceof Csv table) return table.asWritten().contains(table.label());
-        if (source instanceof TableSource table) return table.asWritten().contains(table.label());
+        if (source instanceof Csv table)
+            return table.choices().corrections().asWritten().contains(table.label());
+        if (source instanceof TableSource table)
+            return table.choices().corrections().asWritten().contains(table.label());
         return source instanceof ImageFolder images
                 ? images.exactClasses()
                 : source instanceof Given || !(source instanceof RowWise);

@@ -171,7 +171,7 @@ public final class SettingsJson {
             throw unknown(made + "." + name, what);
         });
         Map<String, Object> values = new LinkedHashMap<>();
-        for (RecordComponent component : type.getRecordComponents()) {
+        for (RecordComponent component : StoredComponents.of(type)) {
             String name = component.getName();
             if (!json.has(name) && StoredComponents.isAdded(type, name)) continue;
             Object part = type == Topology.class

@@ -1,6 +1,7 @@
 package grapevine.simulation.rounds;
 
 import ai.djl.ndarray.NDArray;
+import grapevine.base.Change;
 import grapevine.base.Records;
 import grapevine.checkpoint.parts.SavedNetwork.Use;
 import grapevine.core.traits.StatelessServer;
@@ -47,8 +48,9 @@ public final class ProtocolRounds implements RunPlan.RunningProtocol {
     /** The plan with its protocol, if it has one, ready to run. The protocol alone then drops messages. */
     public static RunPlan started(RunPlan plan) {
         if (!(plan.mixing().graphs() instanceof SamplingProtocol protocol)) return plan;
-        MixingSchedule mixing = Records.with(plan.mixing(), "graphs", new ProtocolRounds(plan, protocol));
-        return Records.with(Records.with(plan, "mixing", mixing), "channel", FaultDraws.withoutLosses(plan.channel()));
+        MixingSchedule mixing = Change.of(plan.mixing(), MixingSchedule::graphs).to(new ProtocolRounds(plan, protocol));
+        return Change.of(Change.of(plan, RunPlan::mixing).to(mixing), RunPlan::channel)
+                .to(FaultDraws.withoutLosses(plan.channel()));
     }
 
     private void restart() {

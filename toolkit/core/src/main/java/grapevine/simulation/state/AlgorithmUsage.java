@@ -1,6 +1,6 @@
 package grapevine.simulation.state;
 
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.base.stored.Added;
 import grapevine.base.stored.Persistent;
 import grapevine.core.MessageKind;
@@ -70,7 +70,7 @@ public record AlgorithmUsage(
 
     /** What is known in the middle of a call, whose later rounds may use more. */
     public AlgorithmUsage soFar() {
-        return Records.with(this, "complete", false);
+        return Change.of(this, AlgorithmUsage::complete).to(false);
     }
 
     /** False if it is known to send nothing. */

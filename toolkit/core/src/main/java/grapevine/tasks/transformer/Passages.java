@@ -70,19 +70,17 @@ public record Passages(Function<String, long[]> tokenizer, int context, String r
         Metadata metadata = !apart
                 ? Metadata.NONE
                 : Metadata.NONE
-                        .with(
-                                "hashes",
-                                new HoldOut(
-                                                train.features(),
-                                                new int[train.size()],
-                                                train.targets(),
-                                                train.subjects(),
-                                                null)
-                                        .hashes(List.of()))
-                        .with(
-                                "exposure",
-                                Exposure.ONE_EXAMPLE.times(
-                                        each.stream().mapToInt(List::size).max().orElseThrow(), false));
+                        .with(Metadata::hashes)
+                        .to(new HoldOut(
+                                        train.features(),
+                                        new int[train.size()],
+                                        train.targets(),
+                                        train.subjects(),
+                                        null)
+                                .hashes(List.of()))
+                        .with(Metadata::exposure)
+                        .to(Exposure.ONE_EXAMPLE.times(
+                                each.stream().mapToInt(List::size).max().orElseThrow(), false));
         return new Dataset(texts.name(), List.of(context + 1), texts.classes(), train, test, metadata)
                 .clients(texts.clients())
                 .notes(notes);

@@ -1,5 +1,6 @@
 package grapevine.data.tables.loading;
 
+import grapevine.base.Change;
 import grapevine.base.Records;
 import grapevine.core.gradients.Exposure;
 import grapevine.data.privacy.RowHashes;
@@ -79,7 +80,7 @@ final class ExampleRows {
         this.testsGiven = testsGiven;
         this.report = report;
         List<String> columns = given.lenient() ? List.of() : candidates(tables, given);
-        options = Records.with(given, "rows", shown(tables, columns, given));
+        options = Change.of(given, TableOptions::rows).to(shown(tables, columns, given));
         choices = options.rows();
         Records.require(
                 !testsGiven || !choices.holdsOut(),
@@ -149,14 +150,14 @@ final class ExampleRows {
                 : SplitColumn.find(
                         tables,
                         columns.stream()
-                                .filter(column -> Cells.find(given.leaveOut(), column) < 0
-                                        && Cells.find(given.keep(), column) < 0)
+                                .filter(column -> Cells.find(given.columns().leaveOut(), column) < 0
+                                        && Cells.find(given.columns().keep(), column) < 0)
                                 .toList(),
                         report);
         if (marks != null && isOpen(given)) {
             report.note("tests on the rows that " + Cells.shown(marks) + " marks; " + Cells.call("leaveOut", marks)
                     + " overrules");
-            shown = Records.with(shown, "split", marks);
+            shown = shown.with(RowChoices::split).to(marks);
         } else if (marks != null)
             report.doubt(name + " needs one way to choose its test rows, got the marks in " + Cells.shown(marks)
                     + " beside " + (testsGiven ? "test files" : "an option") + "; call " + Cells.call("leaveOut", marks)
@@ -175,7 +176,8 @@ final class ExampleRows {
                                 + " overrules"
                         : "rows with the same " + Cells.shown(group)
                                 + " stay on one side of the split; holdOutRandom(true) overrules");
-        return Records.with(shown, shown.hasWindows() ? "series" : "groups", group);
+        return shown.with(shown.hasWindows() ? RowChoices::series : RowChoices::groups)
+                .to(group);
     }
 
     /** Splits the rows of these columns; {@code clients} is null if there are none, and {@code texts} come as numbers. */
@@ -263,11 +265,16 @@ final class ExampleRows {
                 all.isEmpty() ? all : IntStream.of(train).mapToObj(all::get).toList();
         boolean windows = choices.hasWindows() && rules.privacy() != null;
         return Metadata.NONE
-                .with("cuts", cuts)
-                .with("origins", origins)
-                .with("hashes", trained.apply(hashes))
-                .with("groupHashes", trained.apply(groupHashes))
-                .with("exposure", windows ? exposure.times(choices.length() + choices.horizon() + 1, true) : exposure);
+                .with(Metadata::cuts)
+                .to(cuts)
+                .with(Metadata::origins)
+                .to(origins)
+                .with(Metadata::hashes)
+                .to(trained.apply(hashes))
+                .with(Metadata::groupHashes)
+                .to(trained.apply(groupHashes))
+                .with(Metadata::exposure)
+                .to(windows ? exposure.times(choices.length() + choices.horizon() + 1, true) : exposure);
     }
 
     /** Where the test rows are given, validation examples still have to be whole groups or the latest rows. */

@@ -133,7 +133,7 @@ final class GroupColumn {
         if (!(together || (!numbers && (codes || all.get(0).stores(name)))) || !fixesLabel(options.label()))
             return false;
         if (complete && (codes || (together && (!numbers || ids.contains("1"))))) return true;
-        if (Cells.find(options.keep(), name) < 0)
+        if (Cells.find(options.columns().keep(), name) < 0)
             report.doubt(all.get(0).name() + " needs to say whether " + Cells.shown(name)
                     + " names people or things, since all rows with one of its values have one label; call "
                     + Cells.call("holdOutGroups", name) + " to test on new ones, or else holdOutRandom(true)");

@@ -1,5 +1,6 @@
 package grapevine.data.tables.loading;
 
+import grapevine.base.Change;
 import grapevine.base.Records;
 import grapevine.data.tables.Advice;
 import grapevine.data.tables.CellEdits;
@@ -13,7 +14,8 @@ import grapevine.data.tables.RowChoices;
 import grapevine.data.tables.RowDependence;
 import grapevine.data.tables.Selection;
 import grapevine.data.tables.SettledDoubts;
-import grapevine.data.tables.SettledDoubts.RowMatch;
+import grapevine.data.tables.TableChoices;
+import grapevine.data.tables.TableCorrections;
 import grapevine.data.tables.TableEncoding;
 import grapevine.data.tables.TextTable;
 import grapevine.data.tables.TrainingRange;
@@ -91,25 +93,27 @@ public final class NewRows {
                     ranges,
                     new CellFormat(null, null, encoding.missing()),
                     CellEdits.NONE,
-                    Records.with(SettledDoubts.NONE, "asWritten", encoding.asWritten()));
+                    Change.of(SettledDoubts.NONE, SettledDoubts::asWritten).to(encoding.asWritten()));
         }
 
         /** The same with further options for the new rows. Corrections that the training rows had too are made once. */
-        public Reader with(
-                CellFormat cells, CellEdits own, List<String> asWritten, List<RowMatch> dropRows, boolean fill) {
+        public Reader with(TableChoices choices) {
+            CellFormat cells = choices.format();
+            TableCorrections own = choices.corrections();
             return new Reader(
-                    Records.with(encoding, "fillMissing", fill || encoding.fillMissing()),
+                    Change.of(encoding, TableEncoding::fillMissing)
+                            .to(choices.columns().fillMissing() || encoding.fillMissing()),
                     ranges,
                     new CellFormat(
                             cells.decimal(),
                             cells.dayFirst(),
                             Stream.concat(format.missing().stream(), cells.missing().stream())
                                     .toList()),
-                    own.without(trainedEdits()),
+                    own.edits().without(trainedEdits()),
                     new SettledDoubts(
-                            Stream.concat(settled.asWritten().stream(), asWritten.stream())
+                            Stream.concat(settled.asWritten().stream(), own.asWritten().stream())
                                     .toList(),
-                            dropRows,
+                            own.dropRows(),
                             false,
                             false));
         }
@@ -131,7 +135,7 @@ public final class NewRows {
                         cells(
                                 file,
                                 dialect.equals(Dialect.AUTO) ? encoding.dialect() : dialect,
-                                Records.with(selection(more, true), "predicted", true),
+                                selection(more, true).with(Selection::predicted).to(true),
                                 report),
                         report,
                         null);
@@ -170,10 +174,11 @@ public final class NewRows {
          */
         public NewRows labelled(
                 Path file, List<String> classes, boolean dependences, boolean rowByRow, ReaderRules rules) {
-            SettledDoubts own = Records.with(settled, "lenient", rules.lenient());
+            SettledDoubts own = Change.of(settled, SettledDoubts::lenient).to(rules.lenient());
             Report report = new Report(own, option -> option + " on the plan's table");
-            Selection selection = Records.with(
-                            selection(List.of(encoding.label()), rules.totalsByName()), "settled", own)
+            Selection selection = selection(List.of(encoding.label()), rules.totalsByName())
+                    .with(Selection::settled)
+                    .to(own)
                     .knowing(Stream.concat(
                                     Stream.of(ColumnEncoding.ofWords(encoding.label(), classes, false)),
                                     encoding.columns().stream())
@@ -220,10 +225,9 @@ public final class NewRows {
             List<String> needed = Stream.of(more, encoding.columnNames(), edits.columns(), settled.dropColumns())
                     .flatMap(List::stream)
                     .toList();
-            return Records.with(
-                    new Selection(encoding.label(), needed, optional, Selection.Totals.LAST, totalsByName),
-                    "settled",
-                    settled);
+            return new Selection(encoding.label(), needed, optional, Selection.Totals.LAST, totalsByName)
+                    .with(Selection::settled)
+                    .to(settled);
         }
 
         private void correct(TextTable table, Report report) {

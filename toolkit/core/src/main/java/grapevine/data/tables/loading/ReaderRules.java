@@ -1,6 +1,6 @@
 package grapevine.data.tables.loading;
 
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.data.privacy.Protection;
 import grapevine.data.sampling.SplitRule;
 import grapevine.data.tables.SourceInputs;
@@ -48,7 +48,7 @@ public record ReaderRules(
 
     /** A copy for this private run, or for none. */
     public ReaderRules withPrivacy(Protection other) {
-        return Records.with(this, "privacy", other);
+        return Change.of(this, ReaderRules::privacy).to(other);
     }
 
     /** The rows and the encoding to take over. Those of another seed belong to another run. */

@@ -1,7 +1,9 @@
 package grapevine.data.tables.loading;
 
+import grapevine.base.Change;
 import grapevine.base.Records;
 import grapevine.data.tables.Cells;
+import grapevine.data.tables.ColumnEncoding;
 import grapevine.data.tables.Declared;
 import grapevine.data.tables.KeyColumns;
 import grapevine.data.tables.Report;
@@ -101,7 +103,7 @@ final class SplitColumn {
         List<String> names =
                 Arrays.stream(trained).mapToObj(site -> all.get((int) site)).toList();
         TypedColumn clients = new TypedColumn(
-                Records.with(sites.encoding, "words", names),
+                Change.of(sites.encoding, ColumnEncoding::words).to(names),
                 Arrays.stream(sites.values)
                         .map(site -> Math.max(-1, Arrays.binarySearch(trained, site)))
                         .toArray());

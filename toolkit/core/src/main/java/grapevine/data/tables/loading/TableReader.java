@@ -59,7 +59,7 @@ public final class TableReader {
     /** Reads a file, or a folder with files for each client. */
     public EncodedTable read(SiteFiles files) {
         List<TextTable> tables = tables(files, Selection.of(options, files.folder));
-        for (String column : options.leaveOut())
+        for (String column : options.columns().leaveOut())
             Records.require(
                     tables.stream().anyMatch(table -> table.find(column) >= 0),
                     files.name() + " needs the column " + Quoted.of(column) + " in a file, got it in none");
@@ -152,7 +152,7 @@ public final class TableReader {
     private void correct(List<TextTable> tables) {
         for (TextTable table : tables) options.settled().drop(table, report);
         new CellEditor(options.edits(), options.clients(), options.format(), report)
-                .correctTraining(tables, options.words());
+                .correctTraining(tables, options.columns().words());
         if (options.label() == null
                 || !options.dropUnlabelled()
                 || options.rows().hasWindows()) return;

@@ -1,5 +1,6 @@
 package grapevine.data.tables.loading;
 
+import grapevine.base.Change;
 import grapevine.base.Records;
 import grapevine.data.tables.Advice;
 import grapevine.data.tables.Cells;
@@ -64,10 +65,8 @@ final class TestRows {
 
     /** The label's encoding with any classes that only test rows have, once these are read. */
     ColumnEncoding withTestClasses(ColumnEncoding label) {
-        return Records.with(
-                label,
-                "words",
-                Stream.concat(label.words().stream(), testClasses.stream()).toList());
+        return Change.of(label, ColumnEncoding::words)
+                .to(Stream.concat(label.words().stream(), testClasses.stream()).toList());
     }
 
     /** The rows as texts. */

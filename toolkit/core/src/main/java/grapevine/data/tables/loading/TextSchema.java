@@ -74,7 +74,7 @@ final class TextSchema {
             List<String> cells = part.cells();
             all.addAll(cells);
             int empty = cells.indexOf("");
-            if (empty >= 0 && !options.fillMissing())
+            if (empty >= 0 && !options.columns().fillMissing())
                 report.problem(part.problem(empty, "a text", "remove the row, or call fillMissing(true) to keep it"));
         }
         return all;

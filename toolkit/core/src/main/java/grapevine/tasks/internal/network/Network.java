@@ -13,7 +13,7 @@ import ai.djl.nn.Parameter;
 import ai.djl.training.GradientCollector;
 import ai.djl.training.loss.Loss;
 import ai.djl.util.Pair;
-import grapevine.base.Records;
+import grapevine.base.Change;
 import grapevine.core.Layout;
 import grapevine.core.networks.ModelPart;
 import grapevine.machine.Parallel;
@@ -118,7 +118,7 @@ public final class Network implements AutoCloseable {
         if (!(block instanceof AdaptedModel))
             ModelPart.all(layout, names).lastLayer().slices().forEach(p -> outer.add(parameters.get(p)));
         return new Layout(trained().entrySet().stream()
-                .map(one -> Records.with(one.getValue(), "outer", outer.contains(one.getKey())))
+                .map(one -> Change.of(one.getValue(), Layout.Slice::outer).to(outer.contains(one.getKey())))
                 .toList());
     }
 

@@ -1,7 +1,6 @@
 package grapevine.peers.internal.run;
 
 import ai.djl.ndarray.NDList;
-import grapevine.base.Records;
 import grapevine.simulation.Observation;
 import grapevine.simulation.PeerSimulation;
 import grapevine.simulation.Plan;
@@ -26,10 +25,10 @@ public record EpsilonForecast(double samplingRate, long gradients, double epsilo
     /** Tries the first rounds of a private plan. Nothing of them is sent or kept. */
     static EpsilonForecast of(Plan plan, float[] start, int client, int done, int rounds, SiteLedger ledger) {
         Trial trial = new Trial(client);
-        Plan quiet = Records.with(
-                Records.with(plan, "ownsTask", false),
-                "observation",
-                new Observation(Integer.MAX_VALUE, List.of(), null));
+        Plan quiet = plan.with(Plan::ownsTask)
+                .to(false)
+                .with(Plan::observation)
+                .to(new Observation(Integer.MAX_VALUE, List.of(), null));
         int tried = Math.min(TRIED, rounds);
         long[] taken = new long[tried + 1]; // after so many rounds
         try (PeerSimulation peer = PeerSimulation.of(quiet, start, trial)) {

@@ -1,7 +1,6 @@
 package grapevine.peers.internal.run;
 
 import grapevine.PeerSetups;
-import grapevine.base.Records;
 import grapevine.core.NotFinite;
 import grapevine.lab.peers.PeerSetup;
 import grapevine.peers.internal.wire.Contact;
@@ -61,7 +60,7 @@ public final class LocalPeer {
     private static void run(PeerFolder folder, int client, Terms terms) throws IOException, InterruptedException {
         PeerSetup setup = PeerSetups.unpack(Files.readAllBytes(folder.parcel()));
         Plan plan = setup.plan();
-        Plan unmeasured = Records.with(plan, "observation", new Observation(Integer.MAX_VALUE, List.of(), null));
+        Plan unmeasured = plan.with(Plan::observation).to(new Observation(Integer.MAX_VALUE, List.of(), null));
         KeyPair keys = KeyPair.readOrCreate(folder.key());
         int port = Files.exists(folder.contact())
                 ? PeerFolder.read(folder.contact()).get(0).port()

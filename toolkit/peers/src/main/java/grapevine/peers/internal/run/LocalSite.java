@@ -4,7 +4,6 @@ import static grapevine.base.Records.require;
 
 import grapevine.PeerSetups;
 import grapevine.base.Quoted;
-import grapevine.base.Records;
 import grapevine.base.files.HeldFiles;
 import grapevine.data.Source;
 import grapevine.data.tables.loading.ReaderRules;
@@ -70,7 +69,7 @@ public record LocalSite(PlanFile plan, KeyPair keys, int client, Path key, Choic
         Plan whole = setup.plan();
         Observation own = new Observation(whole.observation().evaluateEvery(), List.of(new ClientScores()), null);
         PeerLoop peer = new PeerLoop(
-                setup, Records.with(whole, "observation", own), plan.contents().terms(), plan.id(), client, files());
+                setup, whole.with(Plan::observation).to(own), plan.contents().terms(), plan.id(), client, files());
         try {
             peer.ledger().limit(choices.epsilonLimit);
         } catch (IllegalArgumentException refused) {

@@ -3,8 +3,8 @@ package grapevine.peers.internal.run;
 import static grapevine.base.Records.require;
 
 import ai.djl.ndarray.NDList;
+import grapevine.base.Change;
 import grapevine.base.NoiseSecret;
-import grapevine.base.Records;
 import grapevine.base.stored.Added;
 import grapevine.base.stored.Persistent;
 import grapevine.core.History;
@@ -316,7 +316,7 @@ public final class PeerLoop implements RealPeer, AutoCloseable {
             values.remove("maxEpsilon");
             if (row.round() == simulation().round())
                 values.computeIfPresent("epsilon", (name, measured) -> new double[] {ledger.epsilon()});
-            rows.add(Records.with(row, "values", values));
+            rows.add(Change.of(row, Measurement::values).to(values));
         }
         return new History(rows, history.subject());
     }
