@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.base.files.FileNames;
 import grapevine.base.files.StoredPaths;
-import grapevine.charts.figure.ChartNotes;
+import grapevine.charts.figure.EditableChart;
 import grapevine.charts.figure.JsonFigure;
 import grapevine.charts.figure.MissingSeeds;
 import grapevine.charts.figure.NamedCurve;
@@ -43,7 +43,7 @@ import tech.tablesaw.plotly.components.Figure;
  * Chart.of(new Figure(Layout.builder("mine").build(), ScatterTrace.builder(x, y).build())).save(Path.of("mine.png"));
  * }</pre>
  */
-public final class Chart implements Drawable {
+public final class Chart extends EditableChart<Chart> implements Drawable {
     private final ChartLayout layout;
     private final ObjectNode plot; // before it is laid out; null for a grid or a film
     private final Grid grid; // null for all but a grid
@@ -51,12 +51,6 @@ public final class Chart implements Drawable {
     private final Export export;
     private boolean warned;
     private String base64;
-
-    static {
-        ChartNotes.declare(
-                (chart, change) -> ((Chart) chart).changeEach(figure -> change.accept(figure.withObject("/layout"))),
-                (chart, text) -> ((Chart) chart).defaultTitle(text));
-    }
 
     private Chart(ChartLayout layout, ObjectNode plot, Grid grid, Film film, Export export) {
         this.layout = layout;
@@ -191,7 +185,8 @@ public final class Chart implements Drawable {
     }
 
     /** The same chart under a title that a paper's size leaves to the caption. */
-    Chart defaultTitle(String text) {
+    @Override
+    protected Chart defaultTitle(String text) {
         return title(text, false);
     }
 
@@ -326,7 +321,8 @@ public final class Chart implements Drawable {
         return grid != null ? grid.figures() : List.of(film != null ? film.lines() : plot);
     }
 
-    Chart changeEach(Consumer<ObjectNode> change) {
+    @Override
+    protected Chart changeEach(Consumer<ObjectNode> change) {
         return change(figures -> figures.forEach(change));
     }
 

@@ -3,7 +3,6 @@ package grapevine.charts;
 import static grapevine.base.Records.require;
 
 import grapevine.charts.tidy.PlotData;
-import grapevine.charts.tidy.PlotFactory;
 import grapevine.charts.tidy.PlotKind;
 import grapevine.charts.tidy.PlotMapping;
 import grapevine.charts.tidy.PlotOptions;
@@ -24,8 +23,9 @@ import java.util.Optional;
 public final class SweepPlot extends Plot {
     private final PlotData data;
 
-    static {
-        PlotFactory.declare((data, roles) -> new SweepPlot(data, roles, PlotOptions.NONE, Optional.empty()));
+    /** For the toolkit's own use; call {@code results.plot(x, y)}. */
+    public SweepPlot(PlotData data, PlotRoles roles) {
+        this(data, roles, PlotOptions.NONE, Optional.empty());
     }
 
     private SweepPlot(PlotData data, PlotRoles roles, PlotOptions options, Optional<Band> band) {

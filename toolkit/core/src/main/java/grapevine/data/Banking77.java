@@ -88,8 +88,8 @@ public record Banking77() implements TextSource, PublicData {
                 .toList();
     }
 
-    static {
-        PublishedFiles.declare(
-                Banking77.class, examples -> PublishedFiles.compare(DataFolder.path(), "banking77", CHECKSUMS));
+    @PublishedFiles.Deviations
+    List<String> deviations(int examples) {
+        return PublishedFiles.compare(DataFolder.path(), "banking77", CHECKSUMS);
     }
 }

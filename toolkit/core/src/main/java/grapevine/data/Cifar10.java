@@ -76,10 +76,8 @@ public record Cifar10() implements Source, PublicData {
                 .toList();
     }
 
-    static {
-        PublishedFiles.declare(
-                Cifar10.class,
-                examples -> MIRROR.deviations(
-                        TRAIN_FILES.values().stream().sorted().limit((examples - 1) / 10_000 + 1L), 10_000));
+    @PublishedFiles.Deviations
+    List<String> deviations(int examples) {
+        return MIRROR.deviations(TRAIN_FILES.values().stream().sorted().limit((examples - 1) / 10_000 + 1L), 10_000);
     }
 }

@@ -80,12 +80,10 @@ public record Cifar100(boolean coarse) implements Source, PublicData {
                 format.read(List.of(DataFolder.require(FOLDER + "test.bin"))));
     }
 
-    static {
-        PublishedFiles.declare(
-                Cifar100.class,
-                examples -> examples <= 10_000
-                                && DataFolder.find(FOLDER + "train.bin").isEmpty()
-                        ? MIRROR.deviations(Stream.of(FIRST), 10_000)
-                        : MIRROR.deviations(Stream.of("train.bin"), 50_000));
+    @PublishedFiles.Deviations
+    List<String> deviations(int examples) {
+        return examples <= 10_000 && DataFolder.find(FOLDER + "train.bin").isEmpty()
+                ? MIRROR.deviations(Stream.of(FIRST), 10_000)
+                : MIRROR.deviations(Stream.of("train.bin"), 50_000);
     }
 }

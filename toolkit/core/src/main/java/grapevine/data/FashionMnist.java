@@ -36,7 +36,8 @@ public record FashionMnist() implements Source, PublicData {
         return Memory.recall(List.of(this, DataFolder.path()), () -> FILES.load(CLASSES));
     }
 
-    static {
-        PublishedFiles.declare(FashionMnist.class, examples -> FILES.deviations());
+    @PublishedFiles.Deviations
+    List<String> deviations(int examples) {
+        return FILES.deviations();
     }
 }

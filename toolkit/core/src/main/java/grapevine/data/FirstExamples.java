@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  * @param train the number of training examples, >= 1
  * @param test the number of test examples, >= 1
  */
-public record FirstExamples(Source source, int train, int test) implements Derived {
+public record FirstExamples(Source source, @PublishedFiles.Limit int train, int test) implements Derived {
 
     public FirstExamples {
         Records.require(source != null, "FirstExamples(source, train, test) needs a source, got null");
@@ -33,9 +33,5 @@ public record FirstExamples(Source source, int train, int test) implements Deriv
         return all.keeping(
                 IntStream.range(0, train).toArray(),
                 all.test().at(IntStream.range(0, test).toArray()));
-    }
-
-    static {
-        PublishedFiles.declareLimit(FirstExamples.class, FirstExamples::train);
     }
 }

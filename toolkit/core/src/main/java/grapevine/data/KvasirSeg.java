@@ -96,12 +96,11 @@ public record KvasirSeg(int side) implements Source, PublicData {
         return new Samples(pixels, new int[images.size()], masks);
     }
 
-    static {
-        PublishedFiles.declare(KvasirSeg.class, examples -> {
-            int images = DataFolder.has(FOLDER + "images")
-                    ? Picture.list(FOLDER + "images", ".jpg", 0).size()
-                    : 0;
-            return images == 1000 ? List.of() : List.of("kvasir-seg has " + images + " images instead of 1,000");
-        });
+    @PublishedFiles.Deviations
+    List<String> deviations(int examples) {
+        int images = DataFolder.has(FOLDER + "images")
+                ? Picture.list(FOLDER + "images", ".jpg", 0).size()
+                : 0;
+        return images == 1000 ? List.of() : List.of("kvasir-seg has " + images + " images instead of 1,000");
     }
 }

@@ -166,8 +166,8 @@ public record MHealth(List<Integer> test) implements Source, PublicData {
         return k == 0 ? Delimited.LEAVE_OUT : k < 0 ? -1 : k - 1;
     }
 
-    static {
-        PublishedFiles.declare(
-                MHealth.class, examples -> PublishedFiles.compare(DataFolder.path(), "mhealth", checksums()));
+    @PublishedFiles.Deviations
+    List<String> deviations(int examples) {
+        return PublishedFiles.compare(DataFolder.path(), "mhealth", checksums());
     }
 }

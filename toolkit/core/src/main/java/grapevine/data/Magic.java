@@ -65,10 +65,8 @@ public record Magic(long seed, @Transient ReaderRules rules) implements Source, 
                 .split(this, REMOTE.name(), CLASSES, seed, rules);
     }
 
-    static {
-        PublishedFiles.declare(
-                Magic.class,
-                examples -> PublishedFiles.compare(
-                        DataFolder.path(), "magic-gamma-telescope", Map.of("magic04.data", SUM)));
+    @PublishedFiles.Deviations
+    List<String> deviations(int examples) {
+        return PublishedFiles.compare(DataFolder.path(), "magic-gamma-telescope", Map.of("magic04.data", SUM));
     }
 }

@@ -34,7 +34,8 @@ public record Mnist() implements Source, PublicData {
         return Memory.recall(List.of(this, DataFolder.path()), () -> FILES.load(Digits.CLASSES));
     }
 
-    static {
-        PublishedFiles.declare(Mnist.class, examples -> FILES.deviations());
+    @PublishedFiles.Deviations
+    List<String> deviations(int examples) {
+        return FILES.deviations();
     }
 }

@@ -162,10 +162,9 @@ public record Shakespeare(int speakers, int stride) implements TextSource, Publi
         return new Samples(features, labels).of(clients);
     }
 
-    static {
-        PublishedFiles.declare(
-                Shakespeare.class,
-                examples -> PublishedFiles.compare(
-                        DataFolder.path(), "shakespeare", Map.of("tinyshakespeare.txt", REMOTE.checksum())));
+    @PublishedFiles.Deviations
+    List<String> deviations(int examples) {
+        return PublishedFiles.compare(
+                DataFolder.path(), "shakespeare", Map.of("tinyshakespeare.txt", REMOTE.checksum()));
     }
 }

@@ -4,9 +4,9 @@ import static grapevine.base.Records.require;
 
 import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Block;
+import grapevine.base.Facade;
 import grapevine.base.files.FileAccess;
 import grapevine.base.files.FileNames;
-import grapevine.charts.card.Cards;
 import grapevine.data.Csv;
 import grapevine.data.Samples;
 import grapevine.data.TableSource;
@@ -14,7 +14,6 @@ import grapevine.data.tables.loading.NewRows;
 import grapevine.inference.models.AdapterFolder;
 import grapevine.inference.models.InputEncoding;
 import grapevine.inference.models.InputFiles;
-import grapevine.inference.models.ModelCard;
 import grapevine.inference.models.ModelFile;
 import grapevine.inference.models.OutputEncoding;
 import grapevine.inference.models.Predictor;
@@ -30,7 +29,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.function.Supplier;
@@ -57,12 +55,8 @@ import tech.tablesaw.api.Table;
  * <p>Five named models, trained for 50 rounds on MNIST, gave logits within 1e-6 of PyTorch 2.7.1 for 100 test digits.
  * {@code TrainedModelTest} checks the other direction, with weights and outputs that PyTorch wrote.
  */
-public final class TrainedModel {
+public final class TrainedModel extends Facade<Predictor> {
     private static final String LOAD = "TrainedModel.load(path) needs a saved model";
-
-    static {
-        Cards.declare(TrainedModel.class, model -> ModelCard.of(model.toString(), model.predictor));
-    }
 
     private final Predictor predictor;
     private final InputEncoding input;
@@ -75,6 +69,7 @@ public final class TrainedModel {
     }
 
     private TrainedModel(Predictor predictor, Boolean channelsLast) {
+        super(predictor);
         this.predictor = predictor;
         this.channelsLast = channelsLast;
         this.input = predictor.description().input();
@@ -408,17 +403,8 @@ public final class TrainedModel {
         return save(FileNames.path("save(path)", path));
     }
 
-    /** The architecture, its size, its inputs, its outputs and any {@link #epsilon}. */
     @Override
     public String toString() {
-        var description = predictor.description();
-        return String.format(
-                Locale.ROOT,
-                "%s with %,d parameters, from %s to %s%s",
-                description.name(),
-                predictor.size(),
-                input,
-                description.output(),
-                description.privacy() == null ? "" : "; " + description.privacy());
+        return predictor.summary();
     }
 }

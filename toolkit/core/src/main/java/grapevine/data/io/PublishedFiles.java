@@ -4,41 +4,46 @@ import grapevine.base.Records;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.lang.annotation.Annotation;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import java.lang.reflect.Method;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.IntFunction;
-import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * Tells how the local copy of a shipped data set deviates from the published files. It looks only at files, so a change
- * to a loader never passes for another copy. A source declares its files in its static initialiser, because the method
- * of an interface would be public on the records that users type.
+ * to a loader never passes for another copy. A source marks a method that is not public, because that of an
+ * interface would be public on the records that users type.
  */
 public final class PublishedFiles {
     private static final String SIZE = "size:", PACKED = ".gz";
     private static final int DEPTH = 2, DIGITS = 8;
-    private static final Map<Class<?>, IntFunction<List<String>>> BY_SOURCE = new ConcurrentHashMap<>();
-    private static final Map<Class<?>, ToIntFunction<Object>> LIMITS = new ConcurrentHashMap<>();
 
     private PublishedFiles() {}
 
-    /** Declares how many training examples a source takes from the one that it wraps. */
-    public static <S> void declareLimit(Class<S> source, ToIntFunction<S> examples) {
-        LIMITS.put(source, one -> examples.applyAsInt(source.cast(one)));
-    }
+    /** Marks the component that says how many training examples a source takes from the one that it wraps. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Target(ElementType.METHOD)
+    public @interface Limit {}
 
-    /** Declares the deviations of a source's files that matter to those who read this many training examples. */
-    public static void declare(Class<?> source, IntFunction<List<String>> deviations) {
-        BY_SOURCE.put(source, deviations);
-    }
+    /**
+     * Marks a source's method {@code List<String> deviations(int examples)}: those of its files that matter to whoever reads
+     * this many training examples.
+     */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Target(ElementType.METHOD)
+    public @interface Deviations {}
 
     /** Stands in for the checksum of a file whose records may be in any order. */
     public static String size(long bytes) {
@@ -51,15 +56,27 @@ public final class PublishedFiles {
     }
 
     private static List<String> deviations(Object source, int examples) {
-        IntFunction<List<String>> declared = BY_SOURCE.get(source.getClass());
-        if (declared != null) return declared.apply(examples);
         if (!(source instanceof Record parts)) return List.of();
-        int needed =
-                LIMITS.getOrDefault(source.getClass(), all -> Integer.MAX_VALUE).applyAsInt(source);
+        if (call(parts, Deviations.class, examples).orElse(null) instanceof List<?> own)
+            return own.stream().map(String.class::cast).toList();
+        int needed = (int) call(parts, Limit.class).orElse(Integer.MAX_VALUE);
         return Records.components(parts).values().stream()
-                .filter(Record.class::isInstance)
                 .flatMap(inner -> deviations(inner, needed).stream())
                 .toList();
+    }
+
+    /** The result of a source's method with this mark; empty if it has none. */
+    private static Optional<Object> call(Record source, Class<? extends Annotation> mark, Object... arguments) {
+        for (Method method : source.getClass().getDeclaredMethods())
+            if (method.isAnnotationPresent(mark))
+                try {
+                    method.setAccessible(true);
+                    return Optional.of(method.invoke(source, arguments));
+                } catch (ReflectiveOperationException e) {
+                    if (e.getCause() instanceof RuntimeException cause) throw cause;
+                    throw new IllegalStateException("Bug: cannot call " + method, e);
+                }
+        return Optional.empty();
     }
 
     /** Identifies the local copy of a source's data; empty for the published files. */

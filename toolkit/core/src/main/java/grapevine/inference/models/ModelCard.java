@@ -23,9 +23,9 @@ public final class ModelCard {
 
     private ModelCard() {}
 
-    public static CardPart of(String title, Predictor model) {
+    static CardPart of(Predictor model) {
         return CardPart.card(
-                title,
+                model.summary(),
                 CardPart.section("Layers", layers(model)),
                 CardPart.section("Predictions for test examples", predictions(model)));
     }

@@ -3,6 +3,8 @@ package grapevine.inference.models;
 import static grapevine.base.Records.require;
 
 import ai.djl.nn.Block;
+import grapevine.charts.card.CardPart;
+import grapevine.charts.card.HasCard;
 import grapevine.core.Engines;
 import grapevine.data.Dataset;
 import grapevine.inference.safetensors.Tensor;
@@ -12,6 +14,7 @@ import grapevine.tasks.models.ResizingBlock;
 import grapevine.tasks.models.WholeModel;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -29,7 +32,8 @@ public record Predictor(
         Map<String, Tensor> weights,
         String engine,
         List<ParameterNames.Layer> layers,
-        Optional<ExampleTable> examples) {
+        Optional<ExampleTable> examples)
+        implements HasCard {
     private static final long MAX_ACTIVATIONS = 1L << 29; // numbers in one layer, for one image
 
     /** A model without examples to show. */
@@ -151,5 +155,23 @@ public record Predictor(
         try (ForwardPass pass = new ForwardPass(block.get(), description, weights, Engines.standard())) {
             return pass.gradient(features, outputs -> description.output().slopes(outputs, factors));
         }
+    }
+
+    /** Its name, size, inputs and outputs in one line. */
+    /** The architecture, its size, its inputs, its outputs and any {@link #epsilon}. */
+    public String summary() {
+        return String.format(
+                Locale.ROOT,
+                "%s with %,d parameters, from %s to %s%s",
+                description.name(),
+                size(),
+                description.input(),
+                description.output(),
+                description.privacy() == null ? "" : "; " + description.privacy());
+    }
+
+    @Override
+    public CardPart card() {
+        return ModelCard.of(this);
     }
 }

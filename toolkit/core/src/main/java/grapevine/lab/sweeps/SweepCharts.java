@@ -16,7 +16,6 @@ import grapevine.charts.tidy.Combination;
 import grapevine.charts.tidy.Factor;
 import grapevine.charts.tidy.Level;
 import grapevine.charts.tidy.PlotData;
-import grapevine.charts.tidy.PlotFactory;
 import grapevine.charts.tidy.PlotRoles;
 import grapevine.charts.tidy.SeedAverages;
 import grapevine.core.History;
@@ -83,15 +82,13 @@ public record SweepCharts(Pivot pivot, Optional<Goal> goal, Supplier<String> ori
                 ys.length == 1 || metrics,
                 "plot(x, y) needs metrics if it has several for y, got " + String.join(", ", ys)
                         + "; colour(columns) and panel(columns) take factors");
-        return PlotFactory.create(
-                SweepPlot.class, data, PlotRoles.of(x, Stream.of(ys).distinct().toList(), metrics && data.isAxis(x)));
+        return new SweepPlot(data, PlotRoles.of(x, Stream.of(ys).distinct().toList(), metrics && data.isAxis(x)));
     }
 
     /** A dot for each row and column or, if there is only one row, a curve for each column. */
     public Chart main(String metric) {
         if (pivot.rows().size() == 1) {
-            SweepPlot curves =
-                    PlotFactory.create(SweepPlot.class, data(), PlotRoles.of("rounds", List.of(metric), true));
+            SweepPlot curves = new SweepPlot(data(), PlotRoles.of("rounds", List.of(metric), true));
             return named(
                     curves.colour(pivot.across().name()).chart(), pivot.rows().get(0));
         }

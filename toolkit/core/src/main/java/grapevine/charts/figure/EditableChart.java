@@ -1,0 +1,14 @@
+package grapevine.charts.figure;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.function.Consumer;
+
+/** The changes that {@link ChartNotes} makes to a chart. They are protected, so that Tab does not offer them. */
+public abstract class EditableChart<C extends EditableChart<C>> {
+
+    /** A copy in which the figure of each plot is changed. */
+    protected abstract C changeEach(Consumer<ObjectNode> change);
+
+    /** A copy under a title that a paper's size leaves to the caption. */
+    protected abstract C defaultTitle(String text);
+}
