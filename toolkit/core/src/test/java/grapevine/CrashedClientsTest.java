@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.algorithms.LocalOnly;
 import grapevine.attacks.SignFlip;
 import grapevine.channel.Availability;
@@ -14,6 +13,7 @@ import grapevine.charts.Chart;
 import grapevine.charts.Curves;
 import grapevine.charts.figure.StrictJson;
 import grapevine.charts.figure.Words;
+import grapevine.charts.json.JsonNode;
 import grapevine.core.Measurement;
 import grapevine.core.Metric;
 import grapevine.core.Task;
@@ -92,8 +92,8 @@ class CrashedClientsTest {
             JsonNode thin = StrictJson.read(Curves.of(Map.of("run", run.history()), "value", "rounds", Band.LINES)
                             .json())
                     .at("/data/0/y");
-            assertFalse(thin.get(5 + 3).isNumber()); // each line has four points and a gap
-            assertEquals(3, thin.get(10 + 3).asDouble());
+            assertFalse(thin.path(5 + 3).isNumber()); // each line has four points and a gap
+            assertEquals(3, thin.path(10 + 3).asDouble());
         }
     }
 

@@ -217,7 +217,8 @@ class HouseTest {
         for (JavaClass type : HOUSE)
             for (Dependency use : type.getDirectDependenciesToSelf()) {
                 String[] owner = type.getPackageName().split("\\.internal\\b", -1);
-                assertTrue(owner.length == 1 || use.getOriginClass().getName().startsWith(owner[0] + "."), use.toString());
+                assertTrue(
+                        owner.length == 1 || use.getOriginClass().getName().startsWith(owner[0] + "."), use.toString());
             }
     }
 
@@ -225,7 +226,8 @@ class HouseTest {
     void aPackageIsImportedByCellsOrHiddenFromTab() throws IOException {
         List<String> imported = importedByCells(),
                 hidden = Files.readAllLines(Path.of("src/main/resources/META-INF/grapevine/hidden.txt"));
-        for (String room : HOUSE.stream().map(JavaClass::getPackageName).distinct().toList())
+        for (String room :
+                HOUSE.stream().map(JavaClass::getPackageName).distinct().toList())
             assertNotEquals(
                     imported.contains(room) || room.equals("grapevine.teaching"),
                     room.contains(".internal") || hidden.stream().anyMatch(name -> (room + ".").startsWith(name + ".")),
@@ -373,7 +375,7 @@ class HouseTest {
                         "de.rototor.pdfbox..",
                         "org.w3c.dom..",
                         "org.jgrapht..",
-                        "com.fasterxml.jackson..",
+                        "com.google.gson..",
                         "org.apache.commons.csv..",
                         "org.dflib.jjava..")
                 .check(HOUSE);

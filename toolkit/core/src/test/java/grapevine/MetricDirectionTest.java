@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.ndarray.NDArray;
-import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.charts.figure.StrictJson;
 import grapevine.charts.figure.Words;
+import grapevine.charts.json.JsonNode;
 import grapevine.core.Metric;
 import grapevine.core.Task;
 import grapevine.fixtures.WrappedTask;

@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import grapevine.charts.Chart;
 import grapevine.charts.Curves;
+import grapevine.charts.json.JsonNode;
 import grapevine.core.History;
 import grapevine.core.Metric;
 import grapevine.core.NotFinite;
 import grapevine.core.Snapshot;
+import grapevine.fixtures.ChartJson;
 import grapevine.fixtures.PrintedChart;
 import grapevine.fixtures.StandardError;
 import java.io.UncheckedIOException;
@@ -67,7 +67,7 @@ class MissingSeedsTest {
 
     private static JsonNode json(Chart chart) {
         try {
-            return new ObjectMapper().readTree(chart.json());
+            return ChartJson.parse(chart.json());
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
         }

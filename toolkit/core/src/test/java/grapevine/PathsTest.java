@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.algorithms.Cbo;
 import grapevine.algorithms.FedAvg;
 import grapevine.charts.Chart;
 import grapevine.charts.figure.StrictJson;
+import grapevine.charts.json.JsonNode;
 import grapevine.core.Task;
 import grapevine.tasks.GaussianMean;
 import grapevine.tasks.Quadratic;
@@ -36,8 +36,8 @@ class PathsTest {
                             && k < trace.path("x").size();
                     k++)
                 points.add(new double[] {
-                    trace.path("x").get(k).asDouble(Double.NaN),
-                    trace.path("y").get(k).asDouble(Double.NaN)
+                    trace.path("x").path(k).asDouble(Double.NaN),
+                    trace.path("y").path(k).asDouble(Double.NaN)
                 });
         return points;
     }

@@ -9,12 +9,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import grapevine.charts.json.JsonNode;
 import grapevine.core.History;
 import grapevine.data.Digits;
 import grapevine.data.Iid;
 import grapevine.fixtures.ChartImage;
+import grapevine.fixtures.ChartJson;
 import grapevine.graph.LazyWeights;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -184,8 +184,8 @@ class ResultsTest {
                 .algorithm("not in the paper", e -> e.gossipSgd(0.2))
                 .seeds(0)
                 .run(1);
-        JsonNode ranks = new ObjectMapper()
-                .readTree(results.ranks("paper", "", 0.2, 0.4, Double.NaN).json());
+        JsonNode ranks =
+                ChartJson.parse(results.ranks("paper", "", 0.2, 0.4, Double.NaN).json());
         Map<String, Integer> heights = new HashMap<>();
         for (JsonNode note : ranks.at("/layout/annotations"))
             heights.put(note.get("text").asText(), note.get("y").asInt());
@@ -212,7 +212,7 @@ class ResultsTest {
                         .rowCount());
         Table last = results.tidy().where(results.tidy().intColumn("round").isEqualTo(3));
         double[] seeds = last.doubleColumn("error").asDoubleArray();
-        JsonNode data = new ObjectMapper().readTree(results.chart().json()).path("data");
+        JsonNode data = ChartJson.parse(results.chart().json()).path("data");
         assertEquals(
                 Arrays.stream(seeds).average().orElseThrow(), data.at("/1/y/3").asDouble(), 1e-15);
         assertEquals(Arrays.stream(seeds).max().orElseThrow(), data.at("/0/y/3").asDouble(), 1e-15);

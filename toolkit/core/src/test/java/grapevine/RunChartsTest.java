@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import grapevine.algorithms.GossipSgd;
 import grapevine.algorithms.KlAdam;
 import grapevine.attacks.SignFlip;
@@ -13,6 +12,7 @@ import grapevine.consensus.TrimmedMean;
 import grapevine.core.Metric;
 import grapevine.core.Snapshot;
 import grapevine.data.Digits;
+import grapevine.fixtures.ChartJson;
 import grapevine.tasks.Quadratic;
 import java.util.Arrays;
 import java.util.List;
@@ -103,10 +103,9 @@ class RunChartsTest {
     }
 
     private static List<String> colors(Chart chart) throws Exception {
-        return new ObjectMapper()
-                .readTree(chart.json()).path("data").findValues("line").stream()
-                        .map(line -> line.path("color").asText())
-                        .toList();
+        return ChartJson.parse(chart.json()).path("data").findValues("line").stream()
+                .map(line -> line.path("color").asText())
+                .toList();
     }
 
     @Test

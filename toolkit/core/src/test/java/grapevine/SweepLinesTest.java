@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import grapevine.charts.Chart;
 import grapevine.charts.Size;
 import grapevine.charts.Style;
+import grapevine.charts.json.JsonNode;
+import grapevine.fixtures.ChartJson;
 import grapevine.graph.Topology;
 import grapevine.tasks.Quadratic;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ class SweepLinesTest {
             Experiment.complete(3).task(Quadratic.of(ONE, new double[][] {{1}, {2}, {3}}));
 
     private static JsonNode json(Chart chart) throws Exception {
-        return new ObjectMapper().readTree(chart.json());
+        return ChartJson.parse(chart.json());
     }
 
     @Test

@@ -9,13 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.charts.Chart;
 import grapevine.charts.Drawable;
 import grapevine.charts.Size;
 import grapevine.charts.SweepPlot;
 import grapevine.charts.figure.StrictJson;
 import grapevine.charts.figure.Words;
+import grapevine.charts.json.JsonNode;
 import grapevine.core.ConfidenceInterval;
 import grapevine.fixtures.PrintedChart;
 import grapevine.fixtures.TestSize;
@@ -56,7 +56,7 @@ class SweepPlotTest {
 
     private static double[] numbers(JsonNode array) {
         return IntStream.range(0, array.size())
-                .mapToDouble(k -> array.get(k).asDouble(Double.NaN))
+                .mapToDouble(k -> array.path(k).asDouble(Double.NaN))
                 .toArray();
     }
 

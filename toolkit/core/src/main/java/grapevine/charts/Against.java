@@ -1,7 +1,5 @@
 package grapevine.charts;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.base.Quoted;
 import grapevine.charts.figure.Css;
 import grapevine.charts.figure.FigureBuilder;
@@ -13,6 +11,8 @@ import grapevine.charts.figure.Range;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.figure.Thinned;
 import grapevine.charts.figure.Words;
+import grapevine.charts.json.ArrayNode;
+import grapevine.charts.json.ObjectNode;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.measures.MetricInfo;

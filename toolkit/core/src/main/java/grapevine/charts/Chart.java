@@ -2,8 +2,6 @@ package grapevine.charts;
 
 import static grapevine.base.Records.require;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.base.files.FileNames;
 import grapevine.base.files.StoredPaths;
 import grapevine.charts.figure.EditableChart;
@@ -14,6 +12,8 @@ import grapevine.charts.figure.PlotlyText;
 import grapevine.charts.figure.StrictJson;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.figure.Words;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import grapevine.charts.render.Grid;
 import grapevine.charts.render.Labels;
 import grapevine.charts.render.MissingGlyphs;

@@ -1,7 +1,5 @@
 package grapevine.charts;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.base.Quoted;
 import grapevine.charts.figure.Crosses;
 import grapevine.charts.figure.Histograms;
@@ -10,6 +8,8 @@ import grapevine.charts.figure.LogGaps;
 import grapevine.charts.figure.Quantity;
 import grapevine.charts.figure.Range;
 import grapevine.charts.figure.Words;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import grapevine.charts.render.Shapes;
 import grapevine.charts.render.StillAxis;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package grapevine.charts;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.base.Records;
 import grapevine.charts.figure.AxisNames;
 import grapevine.charts.figure.FigureBuilder;
 import grapevine.charts.figure.Theme;
+import grapevine.charts.json.ObjectNode;
 import java.util.Arrays;
 import java.util.List;
 

@@ -1,7 +1,5 @@
 package grapevine.charts;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.figure.FigureBuilder;
 import grapevine.charts.figure.FilmControls;
 import grapevine.charts.figure.Panel;
@@ -11,6 +9,8 @@ import grapevine.charts.figure.Theme;
 import grapevine.charts.figure.Thinned;
 import grapevine.charts.figure.Words;
 import grapevine.charts.internal.text.Typesetter;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import grapevine.charts.render.Frame;
 import grapevine.charts.render.GridPage;
 import grapevine.charts.render.PageLayout;
@@ -71,7 +71,7 @@ public final class Film {
         this.lines = lines;
         this.log = film.log;
         this.colors = film.colors;
-        ObjectNode inSameFont = film.graph.deepCopy();
+        ObjectNode inSameFont = (ObjectNode) film.graph.deepCopy();
         inSameFont.withObject("/layout").set("font", lines.at("/layout/font").deepCopy());
         Typesetter.of(lines).write(inSameFont);
         this.graph = inSameFont;
@@ -107,7 +107,7 @@ public final class Film {
 
     /** The graph with the colours of a round. */
     private ObjectNode graph(Measurement row) {
-        ObjectNode painted = graph.deepCopy();
+        ObjectNode painted = (ObjectNode) graph.deepCopy();
         FigureBuilder.merge((ObjectNode) painted.at("/data/1"), colors(row));
         return painted;
     }

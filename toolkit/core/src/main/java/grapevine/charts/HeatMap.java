@@ -1,8 +1,5 @@
 package grapevine.charts;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.base.Quoted;
 import grapevine.base.Records;
 import grapevine.charts.figure.AxisNames;
@@ -13,6 +10,9 @@ import grapevine.charts.figure.Quantity;
 import grapevine.charts.figure.Range;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.figure.Words;
+import grapevine.charts.json.ArrayNode;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import grapevine.charts.render.StillAxis;
 import grapevine.core.History;
 import grapevine.core.evaluation.TestSample;

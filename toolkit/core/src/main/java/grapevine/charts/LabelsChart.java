@@ -1,9 +1,9 @@
 package grapevine.charts;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.figure.AxisNames;
 import grapevine.charts.figure.FigureBuilder;
 import grapevine.charts.figure.Theme;
+import grapevine.charts.json.ObjectNode;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,9 +1,9 @@
 package grapevine.charts;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.figure.Words;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import grapevine.charts.render.Sized;
 
 /**

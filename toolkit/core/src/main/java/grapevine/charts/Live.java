@@ -1,6 +1,6 @@
 package grapevine.charts;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.charts.json.JsonNode;
 import grapevine.core.text.RoundText;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package grapevine.charts;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.figure.FigureBuilder;
 import grapevine.charts.figure.LogGaps;
 import grapevine.charts.figure.Quantity;
 import grapevine.charts.figure.Range;
+import grapevine.charts.json.ObjectNode;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;

@@ -1,7 +1,5 @@
 package grapevine.charts;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.figure.Crosses;
 import grapevine.charts.figure.Css;
 import grapevine.charts.figure.FigureBuilder;
@@ -9,6 +7,8 @@ import grapevine.charts.figure.LogGaps;
 import grapevine.charts.figure.Look;
 import grapevine.charts.figure.Range;
 import grapevine.charts.figure.Words;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import grapevine.charts.render.PointLabels;
 import grapevine.charts.tidy.PlotKind;
 import java.util.ArrayList;

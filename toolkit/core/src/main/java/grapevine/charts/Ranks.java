@@ -1,12 +1,12 @@
 package grapevine.charts;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.figure.FigureBuilder;
 import grapevine.charts.figure.Look;
 import grapevine.charts.figure.MissingSeeds;
 import grapevine.charts.figure.NamedCurve;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.figure.Words;
+import grapevine.charts.json.ObjectNode;
 import grapevine.charts.tidy.PlotKind;
 import grapevine.core.History;
 import java.util.ArrayList;

@@ -2,14 +2,14 @@ package grapevine.charts;
 
 import static grapevine.base.Records.require;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.figure.FigureBuilder;
 import grapevine.charts.figure.LogBins;
 import grapevine.charts.figure.Look;
 import grapevine.charts.figure.Quantity;
 import grapevine.charts.figure.Range;
 import grapevine.charts.figure.Words;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import grapevine.charts.render.Shapes;
 import grapevine.charts.render.StillAxis;
 import grapevine.charts.tidy.DataColumn;

@@ -1,9 +1,9 @@
 package grapevine.charts;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.figure.FigureBuilder;
 import grapevine.charts.figure.Theme;
+import grapevine.charts.json.ArrayNode;
+import grapevine.charts.json.ObjectNode;
 import grapevine.charts.render.PointLabels;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,7 +44,7 @@ public final class Reliability {
         if (most <= 0) throw new IllegalArgumentException("a reliability diagram needs at least 1 example, got none");
         FigureBuilder plot = new FigureBuilder("reliability of " + title, SIZE, SIZE);
         List<double[]> discs = new ArrayList<>(), gaps = new ArrayList<>();
-        ArrayNode sizes = plot.layout.arrayNode(), examples = plot.layout.arrayNode();
+        ArrayNode sizes = new ArrayNode(), examples = new ArrayNode();
         for (int bin = 0; bin < counts.length; bin++) {
             if (counts[bin] == 0) continue;
             double x = confidence[bin], y = accuracy[bin];

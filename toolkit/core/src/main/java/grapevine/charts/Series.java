@@ -1,11 +1,11 @@
 package grapevine.charts;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.figure.Css;
 import grapevine.charts.figure.FigureBuilder;
 import grapevine.charts.figure.Look;
 import grapevine.charts.figure.Range;
 import grapevine.charts.figure.Thinned;
+import grapevine.charts.json.ObjectNode;
 import grapevine.core.Measurement;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -2,7 +2,6 @@ package grapevine.charts;
 
 import static grapevine.base.Records.require;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.base.Quoted;
 import grapevine.charts.figure.AxisNames;
 import grapevine.charts.figure.Css;
@@ -12,6 +11,7 @@ import grapevine.charts.figure.SpareLooks;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.internal.text.Typeface;
 import grapevine.charts.internal.text.Typesetter;
+import grapevine.charts.json.ObjectNode;
 import java.awt.Color;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -2,8 +2,6 @@ package grapevine.charts;
 
 import static grapevine.base.Records.require;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.figure.Bins;
 import grapevine.charts.figure.FigureBuilder;
 import grapevine.charts.figure.LogBins;
@@ -13,6 +11,8 @@ import grapevine.charts.figure.Quantity;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.figure.Thinned;
 import grapevine.charts.figure.Words;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import grapevine.charts.tidy.DataColumn;
 import grapevine.charts.tidy.Layer;
 import grapevine.charts.tidy.Level;

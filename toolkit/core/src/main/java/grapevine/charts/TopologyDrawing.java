@@ -1,8 +1,5 @@
 package grapevine.charts;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.base.Quoted;
 import grapevine.charts.figure.Css;
 import grapevine.charts.figure.FigureBuilder;
@@ -12,6 +9,8 @@ import grapevine.charts.figure.Range;
 import grapevine.charts.figure.StrictJson;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.figure.Words;
+import grapevine.charts.json.ArrayNode;
+import grapevine.charts.json.ObjectNode;
 import java.awt.Color;
 import java.util.ArrayList;
 import java.util.List;
@@ -203,7 +202,7 @@ public final class TopologyDrawing {
      * @param range the numbers of the lightest and the darkest colour
      */
     static ObjectNode colors(double[] values, double[] shades, Range range) {
-        ObjectNode clients = JsonNodeFactory.instance.objectNode();
+        ObjectNode clients = new ObjectNode();
         ArrayNode discs = clients.putObject("marker").putArray("color"),
                 letters = clients.putObject("textfont").putArray("color"),
                 hover = clients.putArray("customdata");

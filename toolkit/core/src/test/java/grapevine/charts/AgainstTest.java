@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import grapevine.charts.json.JsonNode;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.fixtures.ChartImage;
+import grapevine.fixtures.ChartJson;
 import grapevine.fixtures.SampleHistories;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class AgainstTest {
 
     private static JsonNode json(Chart chart) throws Exception {
-        return new ObjectMapper().readTree(chart.json());
+        return ChartJson.parse(chart.json());
     }
 
     /** Rounds 0, 10, ... in which two clients have these accuracies, 0.1 apart. */

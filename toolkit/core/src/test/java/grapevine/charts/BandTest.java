@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import grapevine.Experiment;
+import grapevine.charts.json.JsonNode;
 import grapevine.core.History;
 import grapevine.core.Subject;
+import grapevine.fixtures.ChartJson;
 import grapevine.fixtures.SampleHistories;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,8 +23,7 @@ class BandTest {
         for (int i = 0; i < curves; i++)
             runs.put("curve " + i, SampleHistories.of("loss", new double[] {3}, new double[] {1, 5}, new double[] {2, 4
             }));
-        return new ObjectMapper()
-                .readTree(Curves.of(runs, "loss", "rounds", band).json());
+        return ChartJson.parse(Curves.of(runs, "loss", "rounds", band).json());
     }
 
     @Test
@@ -38,10 +37,7 @@ class BandTest {
     }
 
     private static String subtitle(Chart chart) throws Exception {
-        return new ObjectMapper()
-                .readTree(chart.json())
-                .at("/layout/annotations/0/text")
-                .asText();
+        return ChartJson.parse(chart.json()).at("/layout/annotations/0/text").asText();
     }
 
     private static Chart chart(Subject subject, Band band) {
@@ -99,9 +95,8 @@ class BandTest {
         many[4] = -1;
         Map<String, History> runs = new LinkedHashMap<>();
         for (int i = 0; i < 4; i++) runs.put("curve " + i, SampleHistories.of("loss", many, many));
-        JsonNode thin = new ObjectMapper()
-                .readTree(Curves.of(runs, "loss", "rounds").json())
-                .at("/data/0");
+        JsonNode thin =
+                ChartJson.parse(Curves.of(runs, "loss", "rounds").json()).at("/data/0");
         assertEquals("[-1.0,-1.0,null,7.0,7.0,null]", thin.path("y").toString());
     }
 

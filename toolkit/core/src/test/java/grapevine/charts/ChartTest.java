@@ -6,13 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import grapevine.charts.figure.Css;
 import grapevine.charts.figure.Look;
 import grapevine.charts.figure.Theme;
+import grapevine.charts.json.JsonNode;
 import grapevine.fixtures.ChartImage;
+import grapevine.fixtures.ChartJson;
 import grapevine.fixtures.PrintedChart;
 import grapevine.fixtures.SampleHistories;
 import java.awt.image.BufferedImage;
@@ -45,9 +44,7 @@ class ChartTest {
             Pattern.compile("<(script|link|img|iframe)[^>]*(src|href)\\s*=\\s*[\"']?(https?:)?//");
 
     private static JsonNode json(Chart chart) throws Exception {
-        return new ObjectMapper()
-                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                .readTree(chart.json());
+        return ChartJson.parse(chart.json());
     }
 
     private static BufferedImage image(Chart chart) throws Exception {

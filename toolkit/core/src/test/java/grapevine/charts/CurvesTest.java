@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import grapevine.charts.figure.Look;
+import grapevine.charts.json.JsonNode;
 import grapevine.core.History;
+import grapevine.fixtures.ChartJson;
 import grapevine.fixtures.PrintedChart;
 import grapevine.fixtures.SampleHistories;
 import java.util.Map;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class CurvesTest {
 
     private static JsonNode json(Chart chart) throws Exception {
-        return new ObjectMapper().readTree(chart.json());
+        return ChartJson.parse(chart.json());
     }
 
     @Test

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import grapevine.charts.figure.GraphLayout;
+import grapevine.charts.json.JsonNode;
 import grapevine.fixtures.ChartImage;
+import grapevine.fixtures.ChartJson;
 import grapevine.fixtures.PrintedChart;
 import grapevine.graph.Topology;
 import java.awt.image.BufferedImage;
@@ -27,7 +27,7 @@ class DrawingsTest {
     private static final List<List<Integer>> PATH = List.of(List.of(1), List.of(0, 2), List.of(1));
 
     private static JsonNode json(Chart chart) throws Exception {
-        return new ObjectMapper().readTree(chart.json());
+        return ChartJson.parse(chart.json());
     }
 
     @Test

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import grapevine.fixtures.ChartJson;
 import grapevine.fixtures.PrintedChart;
 import grapevine.fixtures.SampleHistories;
 import java.awt.Color;
@@ -161,10 +161,7 @@ class EveryChartTest {
 
     @Test
     void aLiveBoxPlotHasNoLegendAndBinsHaveEdges() throws Exception {
-        assertFalse(new ObjectMapper()
-                .readTree(BOXES.json())
-                .at("/layout/showlegend")
-                .asBoolean(true));
+        assertFalse(ChartJson.parse(BOXES.json()).at("/layout/showlegend").asBoolean(true));
         double[] numbers = {10.5, 11.5, 12.5};
         PrintedChart printed = PrintedChart.of(
                 Chart.of(new Figure(HistogramTrace.builder(numbers).nBinsX(3).build()))

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import grapevine.charts.figure.Css;
 import grapevine.charts.figure.Theme;
+import grapevine.charts.json.JsonNode;
 import grapevine.core.History;
 import grapevine.fixtures.ChartImage;
+import grapevine.fixtures.ChartJson;
 import grapevine.fixtures.SampleHistories;
 import grapevine.graph.Topology;
 import java.awt.image.BufferedImage;
@@ -27,7 +27,7 @@ class FilmTest {
     private static final History THREE = SampleHistories.of("value", new double[] {0, 1, 4}, new double[] {1, 2, 3});
 
     private static JsonNode json(Chart chart) throws Exception {
-        return new ObjectMapper().readTree(chart.json());
+        return ChartJson.parse(chart.json());
     }
 
     private static History noise(int clients, int rounds) {

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import grapevine.charts.internal.text.Formula;
+import grapevine.charts.json.JsonNode;
+import grapevine.fixtures.ChartJson;
 import grapevine.fixtures.PrintedChart;
 import grapevine.fixtures.SampleHistories;
 import java.awt.geom.Rectangle2D;
@@ -49,7 +49,7 @@ class FormulaTest {
     void titlesAxesAndLegendsHaveTheSameOutlinesInTheLiveChart() throws Exception {
         Chart chart = CHART.style(MATH).title("$a<b$").names("$x$", "\\$5").y(y -> y.title("at $x$"));
         for (Chart shown : List.of(chart, Chart.row(chart, chart))) {
-            JsonNode live = new ObjectMapper().readTree(shown.json());
+            JsonNode live = ChartJson.parse(shown.json());
             assertEquals(
                     "<span style='--formula:0'>x</span>",
                     live.at("/data/1/name").asText());

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.charts.json.JsonNode;
 import grapevine.fixtures.PrintedChart;
 import grapevine.fixtures.SampleHistories;
 import java.nio.file.Files;
@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,7 +46,7 @@ class GridTest {
     }
 
     private static List<String> legend(Chart chart) {
-        return StreamSupport.stream(chart.figure().path("data").spliterator(), false)
+        return chart.figure().path("data").stream()
                 .filter(trace -> trace.path("showlegend").asBoolean(true))
                 .map(trace -> trace.path("name").asText())
                 .toList();

@@ -18,8 +18,8 @@ class HeatMapTest {
     @Test
     void aStarStandsAtTheCellOfBothValues() {
         var notes = MAP.star("1.0", "0.3").figure().at("/layout/annotations");
-        assertEquals("0.220 ★", notes.get(4).path("text").asText());
-        assertEquals("0.210", notes.get(3).path("text").asText());
+        assertEquals("0.220 ★", notes.path(4).path("text").asText());
+        assertEquals("0.210", notes.path(3).path("text").asText());
     }
 
     @Test

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.charts.figure.Words;
+import grapevine.charts.json.JsonNode;
 import grapevine.charts.render.Palette;
 import grapevine.core.History;
 import grapevine.core.Measurement;

@@ -3,9 +3,9 @@ package grapevine.charts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import grapevine.charts.json.JsonNode;
 import grapevine.core.History;
+import grapevine.fixtures.ChartJson;
 import grapevine.fixtures.SampleHistories;
 import java.util.List;
 import java.util.Map;
@@ -47,12 +47,12 @@ class NamesTest {
 
     private static Set<String> keys(String name) throws JsonProcessingException {
         Set<String> keys = new TreeSet<>();
-        for (Chart chart : charts(name)) collect(new ObjectMapper().readTree(chart.json()), keys);
+        for (Chart chart : charts(name)) collect(ChartJson.parse(chart.json()), keys);
         return keys;
     }
 
     private static void collect(JsonNode node, Set<String> keys) {
-        node.fieldNames().forEachRemaining(keys::add);
+        node.properties().forEach(part -> keys.add(part.getKey()));
         node.forEach(child -> collect(child, keys));
     }
 

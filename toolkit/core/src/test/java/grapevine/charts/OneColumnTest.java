@@ -3,8 +3,8 @@ package grapevine.charts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import grapevine.charts.json.JsonNode;
+import grapevine.fixtures.ChartJson;
 import grapevine.fixtures.SampleHistories;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -49,13 +49,12 @@ class OneColumnTest {
     @Test
     void theLiveChartBreaksTitlesForItsLastSizeOnly() throws IOException {
         Chart narrow = CHART.size(Size.ONE_COLUMN);
-        JsonNode layout = new ObjectMapper().readTree(narrow.json()).path("layout");
+        JsonNode layout = ChartJson.parse(narrow.json()).path("layout");
         for (String title : List.of("/title/text", "/yaxis/title/text")) {
             assertTrue(layout.at(title).asText().contains("<br>"), title);
             assertEquals(LONG, layout.at(title).asText().replace("<br>", " "));
         }
-        JsonNode wide =
-                new ObjectMapper().readTree(narrow.size(Size.TWO_COLUMNS).json());
+        JsonNode wide = ChartJson.parse(narrow.size(Size.TWO_COLUMNS).json());
         assertEquals(LONG, wide.at("/layout/title/text").asText());
     }
 }

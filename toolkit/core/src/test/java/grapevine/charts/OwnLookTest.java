@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.charts.figure.Look;
+import grapevine.charts.json.JsonNode;
 import grapevine.fixtures.PrintedChart;
 import grapevine.fixtures.SampleHistories;
 import java.awt.geom.Rectangle2D;
@@ -101,8 +101,8 @@ class OwnLookTest {
         assertEquals("log", log.figure().at("/layout/yaxis/type").asText());
         double air = (0.04 + 0.015 * 1.08) * Math.log10(0.9 / 0.1); // 4 %, and then 1.5 % for whole dots
         JsonNode range = log.figure().at("/layout/yaxis/range");
-        assertEquals(Math.log10(0.1) - air, range.get(0).asDouble(), 1e-12);
-        assertEquals(Math.log10(0.9) + air, range.get(1).asDouble(), 1e-12);
+        assertEquals(Math.log10(0.1) - air, range.path(0).asDouble(), 1e-12);
+        assertEquals(Math.log10(0.9) + air, range.path(1).asDouble(), 1e-12);
         assertEquals("linear", linear.figure().at("/layout/yaxis/type").asText());
         assertFalse(linear.figure().at("/layout/yaxis").has("dtick"));
     }
@@ -155,7 +155,7 @@ class OwnLookTest {
     void coloursByNameChangeOnlyTheseCurvesAndOneMustBeThere() {
         JsonNode data =
                 CHART.colors(Map.of("second", "red", "third", "blue")).figure().path("data");
-        assertEquals(CHART.figure().at("/data/1"), data.get(1));
+        assertEquals(CHART.figure().at("/data/1"), data.path(1));
         assertEquals("#FF0000", data.at("/3/line/color").asText());
         assertEquals("rgba(255,0,0,0.16)", data.at("/2/fillcolor").asText());
         refused(

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.charts.figure.ChartNotes;
 import grapevine.charts.figure.FigureBuilder;
 import grapevine.charts.figure.StrictJson;
 import grapevine.charts.figure.Words;
+import grapevine.charts.json.JsonNode;
 import grapevine.charts.render.PageLayout;
 import grapevine.charts.render.PointLabels;
 import grapevine.fixtures.PrintedChart;

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.ndarray.NDManager;
-import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.charts.figure.Look;
 import grapevine.charts.figure.StrictJson;
 import grapevine.charts.figure.Words;
+import grapevine.charts.json.JsonNode;
 import grapevine.fixtures.PrintedChart;
 import java.io.IOException;
 import java.io.StringReader;
@@ -62,7 +62,7 @@ class PlotTest {
 
     private static double[] numbers(JsonNode array) {
         return IntStream.range(0, array.size())
-                .mapToDouble(k -> array.get(k).asDouble(Double.NaN))
+                .mapToDouble(k -> array.path(k).asDouble(Double.NaN))
                 .toArray();
     }
 
@@ -513,8 +513,8 @@ class PlotTest {
         JsonNode cells = json(Plot.of(csv("client,label;0,a;0,a;0,b;1,b"), "client", "label")
                         .heatMap())
                 .at("/data/0/z");
-        assertArrayEquals(new double[] {2, 0}, numbers(cells.get(0)));
-        assertArrayEquals(new double[] {1, 1}, numbers(cells.get(1)));
+        assertArrayEquals(new double[] {2, 0}, numbers(cells.path(0)));
+        assertArrayEquals(new double[] {1, 1}, numbers(cells.path(1)));
     }
 
     @Test
@@ -523,7 +523,7 @@ class PlotTest {
                 .path("data");
         assertArrayEquals(
                 new double[] {1, 3, 5, 7, 50, 70, 10, 30},
-                numbers(traces.get(traces.size() - 1).path("y")));
+                numbers(traces.path(traces.size() - 1).path("y")));
     }
 
     @Test

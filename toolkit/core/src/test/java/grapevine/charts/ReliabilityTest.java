@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import grapevine.charts.json.JsonNode;
+import grapevine.fixtures.ChartJson;
 import grapevine.fixtures.PrintedChart;
 import java.awt.Color;
 import java.awt.geom.Rectangle2D;
@@ -27,7 +27,7 @@ class ReliabilityTest {
             });
 
     private static JsonNode json() throws Exception {
-        return new ObjectMapper().readTree(CHART.json());
+        return ChartJson.parse(CHART.json());
     }
 
     @Test

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import grapevine.charts.figure.Words;
+import grapevine.charts.json.JsonNode;
 import grapevine.core.History;
+import grapevine.fixtures.ChartJson;
 import grapevine.fixtures.PrintedChart;
 import grapevine.fixtures.SampleHistories;
 import java.awt.geom.Rectangle2D;
@@ -184,10 +184,7 @@ class StyleTest {
         assertEquals(0, printed.count("50") + printed.count("20") + printed.count("1000"));
         assertEquals(
                 "[\"0\",\"25\",\"75\"]",
-                new ObjectMapper()
-                        .readTree(chart.json())
-                        .at("/layout/xaxis/ticktext")
-                        .toString());
+                ChartJson.parse(chart.json()).at("/layout/xaxis/ticktext").toString());
     }
 
     @Test

@@ -3,7 +3,7 @@ package grapevine.charts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.charts.json.JsonNode;
 import grapevine.fixtures.PrintedChart;
 import java.awt.geom.Rectangle2D;
 import org.junit.jupiter.api.Test;

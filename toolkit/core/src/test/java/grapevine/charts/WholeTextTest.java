@@ -3,9 +3,9 @@ package grapevine.charts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import grapevine.charts.json.JsonNode;
 import grapevine.core.History;
+import grapevine.fixtures.ChartJson;
 import grapevine.fixtures.PrintedChart;
 import grapevine.fixtures.SampleHistories;
 import grapevine.fixtures.TestSize;
@@ -51,7 +51,7 @@ class WholeTextTest {
         for (Chart sized : List.of(
                 chart, chart.size(Size.ONE_COLUMN), Chart.row(chart, chart).size(Size.ONE_COLUMN))) {
             assertReadable(PrintedChart.of(sized), List.of(ten, fifty), "");
-            JsonNode live = new ObjectMapper().readTree(sized.json());
+            JsonNode live = ChartJson.parse(sized.json());
             assertTrue(live.at("/data/1/name").asText().contains("<br>"));
             assertEquals(ten, live.at("/data/1/name").asText().replace("<br>", " "));
         }

@@ -1,8 +1,8 @@
 package grapevine.charts.figure;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.charts.json.ArrayNode;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -58,7 +58,7 @@ public final class AxisNames {
             for (String letter : letters(trace)) {
                 ArrayNode names = trace.withArray("/" + letter);
                 for (int i = 0; i < names.size(); i++)
-                    names.set(i, change.apply(names.get(i).asText()));
+                    names.set(i, change.apply(names.path(i).asText()));
                 figure.withObject("/layout/" + letter + "axis").put("type", "category");
             }
         }
@@ -111,7 +111,7 @@ public final class AxisNames {
         }
         if (all.isEmpty() || Set.copyOf(all).size() < all.size()) return List.of();
         List<ObjectNode> singles = new ArrayList<>();
-        ArrayNode data = figure.arrayNode();
+        ArrayNode data = new ArrayNode();
         for (JsonNode trace : figure.path("data")) {
             if (!isBarOrBox(trace)) data.add(trace);
             else
@@ -139,12 +139,13 @@ public final class AxisNames {
     /** The part of a trace that stands at one name. */
     private static ObjectNode single(JsonNode trace, String name) {
         JsonNode names = trace.path(letters(trace).get(0));
-        ObjectNode single = ((ObjectNode) trace).objectNode();
+        ObjectNode single = new ObjectNode();
         for (Map.Entry<String, JsonNode> field : trace.properties()) {
             JsonNode value = field.getValue();
             if (value.isArray() && value.size() == names.size()) {
                 ArrayNode part = single.putArray(field.getKey());
-                for (int i = 0; i < names.size(); i++) if (names.get(i).asText().equals(name)) part.add(value.get(i));
+                for (int i = 0; i < names.size(); i++)
+                    if (names.path(i).asText().equals(name)) part.add(value.path(i));
             } else single.set(field.getKey(), value.deepCopy());
         }
         return single.put("name", name).put("showlegend", false);

@@ -1,7 +1,7 @@
 package grapevine.charts.figure;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import java.awt.Color;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package grapevine.charts.figure;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.charts.json.ArrayNode;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 
 /** The marks of runs without a score. They stand in rows at the edge of the worst scores, whatever the range is. */
 public final class Crosses {
@@ -22,10 +22,10 @@ public final class Crosses {
         JsonNode axis = figure.at("/layout/yaxis"), data = figure.path("data");
         double low = axis.at("/range/0").asDouble(), high = axis.at("/range/1").asDouble(), share = ROW / 2;
         for (int i = data.size() - 1; i >= 0; i--) {
-            if (!data.get(i).path("meta").has(MARK)) continue;
-            boolean above = data.get(i).path("meta").path(MARK).asText().equals(ABOVE);
+            if (!data.path(i).path("meta").has(MARK)) continue;
+            boolean above = data.path(i).path("meta").path(MARK).asText().equals(ABOVE);
             double place = low + (above ? 1 - share : share) * (high - low);
-            ArrayNode heights = data.get(i).withArray("/y");
+            ArrayNode heights = data.path(i).withArray("/y");
             for (int k = 0; k < heights.size(); k++)
                 heights.set(k, axis.path("type").asText().equals("log") ? Math.pow(10, place) : place);
             share += ROW;

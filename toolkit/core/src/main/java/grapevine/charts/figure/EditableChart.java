@@ -1,6 +1,6 @@
 package grapevine.charts.figure;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.charts.json.ObjectNode;
 import java.util.function.Consumer;
 
 /** The changes that {@link ChartNotes} makes to a chart. They are protected, so that Tab does not offer them. */

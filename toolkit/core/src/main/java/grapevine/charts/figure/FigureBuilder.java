@@ -1,9 +1,8 @@
 package grapevine.charts.figure;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.charts.json.ArrayNode;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import grapevine.core.History;
 import java.util.Collection;
 import java.util.List;
@@ -36,7 +35,7 @@ public final class FigureBuilder {
     }
 
     public FigureBuilder(String title, int width, int height) {
-        this(JsonNodeFactory.instance.objectNode());
+        this(new ObjectNode());
         layout.put("title", title).put("width", width).put("height", height);
         layout.put("showlegend", false).put("hovermode", "closest");
     }
@@ -135,8 +134,7 @@ public final class FigureBuilder {
 
     /** A number in strict JSON, which has none that is not finite. */
     public static JsonNode number(double number) {
-        JsonNodeFactory nodes = JsonNodeFactory.instance;
-        return Double.isFinite(number) ? nodes.numberNode(number) : nodes.nullNode();
+        return Double.isFinite(number) ? JsonNode.of(number) : JsonNode.NULL;
     }
 
     /** Copies all values of another node into this one; its other values stay. */

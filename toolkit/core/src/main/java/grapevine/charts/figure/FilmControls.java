@@ -1,6 +1,6 @@
 package grapevine.charts.figure;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.charts.json.ObjectNode;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;

@@ -1,8 +1,8 @@
 package grapevine.charts.figure;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.charts.json.ArrayNode;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
@@ -69,7 +69,7 @@ public final class Histograms {
         double start = bins.path("start").asDouble(), size = bins.path("size").asDouble(1);
         Map<JsonNode, DoubleSummaryStatistics> groups = new LinkedHashMap<>();
         for (int i = 0; i < values.size(); i++) {
-            JsonNode value = values.get(i), weight = trace.path(up).path(i);
+            JsonNode value = values.path(i), weight = trace.path(up).path(i);
             if (value.isNull() || weight.isNull()) continue;
             if (bins.isObject())
                 value = FigureBuilder.number(start + size * (Bins.index(value.asDouble(), start, size) + 0.5));
@@ -83,7 +83,7 @@ public final class Histograms {
                 .sum();
         double unit = (norm.contains("probability") ? total : norm.equals("percent") ? total / 100 : 1)
                 * (norm.contains("density") ? size : 1);
-        ObjectNode bars = trace.objectNode().setAll(trace);
+        ObjectNode bars = new ObjectNode().setAll(trace);
         bars.put("type", "bar").put("orientation", along.equals("x") ? "v" : "h");
         if (bins.isObject()) bars.put("width", size);
         for (JsonNode value : values)

@@ -1,6 +1,6 @@
 package grapevine.charts.figure;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.charts.json.ObjectNode;
 import tech.tablesaw.plotly.components.Figure;
 
 /** A figure that is strict JSON already, so that it can become a chart with parts that tablesaw cannot write. */

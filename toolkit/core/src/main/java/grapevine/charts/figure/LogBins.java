@@ -1,7 +1,7 @@
 package grapevine.charts.figure;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import java.util.Arrays;
 import java.util.List;
 
@@ -41,7 +41,7 @@ public final class LogBins {
 
     /** Whether a figure has a histogram. */
     public static boolean any(JsonNode figure) {
-        return figure.path("data").findValue(OTHER) != null;
+        return !figure.path("data").findValues(OTHER).isEmpty();
     }
 
     /** Exchanges both kinds of bins in the histograms of a figure, and says whether it has any. */

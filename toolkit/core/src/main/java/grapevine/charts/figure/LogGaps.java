@@ -1,8 +1,8 @@
 package grapevine.charts.figure;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.charts.json.ArrayNode;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 
 /**
  * The zeros and negative numbers of a logarithmic axis. A chart keeps them, and changes only the copy that is drawn:
@@ -64,8 +64,8 @@ public final class LogGaps {
         boolean band = trace.path("fill").asText().equals("toself"), data = isData(trace);
         int hidden = 0;
         for (int i = numbers.size() - 1; i >= 0; i--) {
-            double number = numbers.get(i).asDouble();
-            if (!numbers.get(i).isNumber() || number > 0) continue;
+            double number = numbers.path(i).asDouble();
+            if (!numbers.path(i).isNumber() || number > 0) continue;
             if (number == 0 && axis.has(ZERO)) {
                 numbers.set(i, axis.get(ZERO));
                 continue;
@@ -79,7 +79,7 @@ public final class LogGaps {
                 numbers.remove(i);
                 ((ArrayNode) others).remove(i);
             } else if (band || bar) numbers.set(i, lowest);
-            else numbers.setNull(i);
+            else numbers.set(i, JsonNode.NULL);
         }
         return trace.path("meta").path(NOT_POSITIVE + letter).asInt(hidden);
     }

@@ -1,8 +1,8 @@
 package grapevine.charts.figure;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.base.Change;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import grapevine.core.History;
 import grapevine.core.Subject;
 import grapevine.core.measures.SeedCount;
@@ -118,7 +118,7 @@ public final class MissingSeeds {
         String rest = withoutNotes(layout);
         Map<String, JsonNode> before = new LinkedHashMap<>();
         notes.properties().forEach(note -> before.put(note.getKey(), note.getValue()));
-        notes.removeAll();
+        notes.retain();
         before.forEach((name, note) -> notes.set(renamed.apply(name), note));
         subtitle(layout, rest);
     }

@@ -1,8 +1,8 @@
 package grapevine.charts.figure;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.charts.json.ArrayNode;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import java.awt.Color;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -125,7 +125,7 @@ public record NamedCurve(String name, List<ObjectNode> traces, List<ObjectNode> 
         for (String letter : List.of("x", "y"))
             if (figure.at("/layout/" + letter + "axis/ticktext") instanceof ArrayNode names)
                 for (int i = 0; i < names.size(); i++)
-                    names.set(i, renamed.apply(names.get(i).asText()));
+                    names.set(i, renamed.apply(names.path(i).asText()));
         if (!figure.at("/layout/meta").has(LABELLED)) return;
         for (JsonNode note : figure.at("/layout/annotations"))
             ((ObjectNode) note).put("text", renamed.apply(note.path("text").asText()));

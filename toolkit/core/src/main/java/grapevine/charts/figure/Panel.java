@@ -1,6 +1,6 @@
 package grapevine.charts.figure;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.charts.json.JsonNode;
 
 /**
  * A figure at its place in a still image. Its layout has its size.

@@ -1,11 +1,10 @@
 package grapevine.charts.figure;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import grapevine.charts.internal.text.Formula;
 import grapevine.charts.internal.text.Typesetter;
+import grapevine.charts.json.ArrayNode;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -33,11 +32,11 @@ public final class PlotlyText {
     private static JsonNode escapeInPlace(JsonNode node) {
         if (node instanceof ObjectNode object)
             for (Map.Entry<String, JsonNode> field : object.properties())
-                if (!MARKUP.contains(field.getKey())) field.setValue(escapeInPlace(field.getValue()));
+                if (!MARKUP.contains(field.getKey())) object.set(field.getKey(), escapeInPlace(field.getValue()));
         if (node instanceof ArrayNode array)
-            for (int i = 0; i < array.size(); i++) array.set(i, escapeInPlace(array.get(i)));
+            for (int i = 0; i < array.size(); i++) array.set(i, escapeInPlace(array.path(i)));
         if (!node.isTextual()) return node;
-        return TextNode.valueOf(escape(node.asText()));
+        return JsonNode.of(escape(node.asText()));
     }
 
     private static String escape(String text) {

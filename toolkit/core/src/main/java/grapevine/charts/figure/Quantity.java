@@ -1,7 +1,7 @@
 package grapevine.charts.figure;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import grapevine.core.measures.MetricInfo;
 import grapevine.core.measures.MetricTable;
 import java.math.BigDecimal;

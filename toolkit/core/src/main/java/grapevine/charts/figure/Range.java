@@ -1,6 +1,6 @@
 package grapevine.charts.figure;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.charts.json.ObjectNode;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;

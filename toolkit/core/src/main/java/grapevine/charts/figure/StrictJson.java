@@ -1,12 +1,11 @@
 package grapevine.charts.figure;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import grapevine.charts.json.ArrayNode;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
+import java.math.BigInteger;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -22,27 +21,24 @@ import tech.tablesaw.plotly.traces.Trace;
  */
 public final class StrictJson {
 
-    private static final JsonMapper LENIENT = JsonMapper.builder()
-            .enable(JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES)
-            .enable(JsonReadFeature.ALLOW_SINGLE_QUOTES)
-            .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
-            .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
-            .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS)
-            .enable(JsonReadFeature.ALLOW_BACKSLASH_ESCAPING_ANY_CHARACTER)
-            .build();
+    /** What Gson's lenient reader would get wrong: a text, a trailing comma, or a number that is not finite. */
+    private static final Pattern TOKEN = Pattern.compile(
+            "(?s)\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:[^'\\\\]++|\\\\.)*+'|,(?=\\s*+[]}])|[-+]?\\b(?:NaN|Infinity)\\b");
+
+    private static final Pattern ESCAPE = Pattern.compile("(?s)(\\\\[\"'\\\\/bfnrtu])|\\\\(.)");
+    private static final Pattern WHOLE = Pattern.compile("-?\\d+");
     private static final Set<String> NUMERIC = Set.of("dtick", "tick0", "nticks", "opacity", "scaleratio");
     private static final Pattern UNESCAPED = Pattern.compile("(?m)^ *(name|title): '.*',?$");
     private static final Set<String> ESCAPED = Set.of("title", "name");
-    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private StrictJson() {}
 
     /** The figure as {@code {"data": [...], "layout": {...}}}. */
     public static ObjectNode of(Figure figure) {
         if (figure instanceof JsonFigure strict) return strict.json;
-        ObjectNode json = NODES.objectNode();
+        ObjectNode json = new ObjectNode();
         ArrayNode data = json.putArray("data");
-        json.set("layout", NODES.objectNode());
+        json.set("layout", new ObjectNode());
         if (figure.getLayout() != null)
             json.set("layout", read(figure.getLayout().asJavascript()));
         Trace[] traces = figure.getTraces();
@@ -70,23 +66,35 @@ public final class StrictJson {
                 .matcher(javascript.substring(javascript.indexOf('{'), javascript.lastIndexOf('}') + 1))
                 .replaceAll(line -> Matcher.quoteReplacement(line.group().replace("\\", "\\\\")));
         try {
-            return (ObjectNode) clean("", LENIENT.readTree(literal));
-        } catch (JsonProcessingException e) {
+            return (ObjectNode) clean(
+                    "",
+                    JsonNode.of(JsonParser.parseString(TOKEN.matcher(literal)
+                            .replaceAll(token -> Matcher.quoteReplacement(forGson(token.group()))))));
+        } catch (JsonParseException e) {
             throw new IllegalArgumentException(
                     "Chart.of(figure) needs names and titles that JavaScript can read, got " + literal, e);
         }
+    }
+
+    private static String forGson(String token) {
+        if (token.equals(",")) return "";
+        if (!token.startsWith("\"") && !token.startsWith("'")) return "null";
+        return token.contains("\\") ? ESCAPE.matcher(token).replaceAll("$1$2") : token;
     }
 
     /** Cleans a tree in place. */
     private static JsonNode clean(String key, JsonNode node) {
         if (node instanceof ObjectNode object)
             for (Map.Entry<String, JsonNode> field : object.properties())
-                field.setValue(clean(field.getKey(), field.getValue()));
+                object.set(field.getKey(), clean(field.getKey(), field.getValue()));
         if (node instanceof ArrayNode array)
-            for (int i = 0; i < array.size(); i++) array.set(i, clean("", array.get(i)));
+            for (int i = 0; i < array.size(); i++) array.set(i, clean("", array.path(i)));
         if (node.isTextual() && NUMERIC.contains(key)) return number(node);
-        if (node.isTextual() && ESCAPED.contains(key)) return NODES.textNode(plain(node.asText()));
-        return node.isNumber() && !Double.isFinite(node.asDouble()) ? NODES.nullNode() : node;
+        if (node.isTextual() && ESCAPED.contains(key)) return JsonNode.of(plain(node.asText()));
+        if (!node.isNumber()) return node;
+        return WHOLE.matcher(node.asText()).matches()
+                ? JsonNode.of(new BigInteger(node.asText()))
+                : FigureBuilder.number(node.asDouble());
     }
 
     private static String plain(String escaped) {
@@ -100,8 +108,8 @@ public final class StrictJson {
 
     /** The array with numbers in place of their texts, or as it is when one of its texts is not a number. */
     private static JsonNode numbers(JsonNode texts) {
-        if (texts == null || !texts.isArray()) return texts;
-        ArrayNode numbers = NODES.arrayNode();
+        if (!texts.isArray()) return texts;
+        ArrayNode numbers = new ArrayNode();
         for (JsonNode text : texts) {
             JsonNode number = number(text);
             if (number.isTextual()) return texts;

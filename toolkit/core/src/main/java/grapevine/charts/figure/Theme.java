@@ -1,9 +1,9 @@
 package grapevine.charts.figure;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.internal.text.Typeface;
+import grapevine.charts.json.ArrayNode;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import java.awt.Color;
 import java.awt.Font;
 import java.awt.GraphicsEnvironment;
@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.DoubleStream;
-import java.util.stream.StreamSupport;
 
 /** The look of all charts, live and still: fills in what a figure leaves open. */
 public final class Theme {
@@ -104,7 +103,7 @@ public final class Theme {
 
     private static DoubleStream numbers(JsonNode node) {
         if (!node.isArray()) return node.isNumber() ? DoubleStream.of(node.asDouble()) : DoubleStream.empty();
-        return StreamSupport.stream(node.spliterator(), false).flatMapToDouble(Theme::numbers);
+        return node.stream().flatMapToDouble(Theme::numbers);
     }
 
     /** The colour of a figure's texts. */

@@ -1,9 +1,9 @@
 package grapevine.charts.figure;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.internal.text.Typesetter;
+import grapevine.charts.json.ArrayNode;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.evaluation.TestSample;
@@ -19,7 +19,6 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /** The texts of a figure: its titles, and the names of its curves. */
 public final class Words {
@@ -99,7 +98,7 @@ public final class Words {
             change(part.getValue().path("title"), "text", change);
             if (part.getValue().path("ticktext") instanceof ArrayNode names)
                 for (int i = 0; i < names.size(); i++)
-                    names.set(i, change.apply(names.get(i).asText()));
+                    names.set(i, change.apply(names.path(i).asText()));
         }
     }
 
@@ -251,7 +250,7 @@ public final class Words {
 
     /** The traces that a legend names. */
     public static List<JsonNode> curves(JsonNode figure) {
-        return StreamSupport.stream(figure.path("data").spliterator(), false)
+        return figure.path("data").stream()
                 .filter(trace -> trace.path("showlegend").asBoolean(true)
                         && !trace.path("type").asText().equals("heatmap"))
                 .toList();

@@ -1,8 +1,5 @@
 package grapevine.charts.render;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.figure.AxisNames;
 import grapevine.charts.figure.Css;
 import grapevine.charts.figure.LogGaps;
@@ -11,6 +8,9 @@ import grapevine.charts.figure.StrictJson;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.figure.Words;
 import grapevine.charts.internal.text.Typesetter;
+import grapevine.charts.json.ArrayNode;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import java.awt.Color;
 import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;

@@ -1,12 +1,11 @@
 package grapevine.charts.render;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import grapevine.charts.figure.LogGaps;
 import grapevine.charts.figure.Range;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.figure.Words;
 import grapevine.charts.internal.text.Typesetter;
+import grapevine.charts.json.JsonNode;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -62,7 +61,7 @@ public record AxisTicks(List<Tick> major, List<Double> minor, double degrees) {
 
     /** The major ticks of such an axis outside a figure. */
     public static List<Tick> of(Range ends, double length, boolean horizontal) {
-        Spacing spacing = new Spacing(Typesetter.of(MissingNode.getInstance()), ends, length, horizontal);
+        Spacing spacing = new Spacing(Typesetter.of(JsonNode.MISSING), ends, length, horizontal);
         if (!ends.log()) return spacing.thinned(round(0, spacing, false));
         LogTicks log = LogTicks.choose(ends, length, horizontal);
         return spacing.thinned(labelled(log.values(ends), log::label));

@@ -1,11 +1,11 @@
 package grapevine.charts.render;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.figure.Css;
 import grapevine.charts.figure.Panel;
 import grapevine.charts.figure.Words;
 import grapevine.charts.internal.text.Typesetter;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -49,7 +49,7 @@ final class CommonLegend {
             }
             figure.withObject("/layout").put("showlegend", false);
         }
-        ObjectNode legend = figures.get(0).objectNode(), layout = legend.withObject("/layout");
+        ObjectNode legend = new ObjectNode(), layout = legend.withObject("/layout");
         legend.put(PLOT, width).putArray("data").addAll(entries.values());
         layout.put("width", width)
                 .put("showlegend", true)
@@ -115,7 +115,7 @@ final class CommonLegend {
 
     /** A curve without a point that could be drawn. */
     private static ObjectNode entry(JsonNode curve) {
-        ObjectNode entry = curve.deepCopy();
+        ObjectNode entry = (ObjectNode) curve.deepCopy();
         entry.remove(List.of("xaxis", "yaxis"));
         entry.putArray("x").add(0);
         entry.putArray("y").addNull();

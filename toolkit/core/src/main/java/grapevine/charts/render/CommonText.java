@@ -1,12 +1,12 @@
 package grapevine.charts.render;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.figure.Css;
 import grapevine.charts.figure.Panel;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.figure.Words;
 import grapevine.charts.internal.text.Typesetter;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,7 +47,7 @@ final class CommonText {
     static ObjectNode of(ObjectNode like, String text, String color, int width) {
         Typesetter type = Typesetter.of(like);
         String lines = type.wrap(text, Theme.PIXELS, width - 2 * MARGIN);
-        ObjectNode figure = like.objectNode().put("text", lines), layout = figure.putObject("layout");
+        ObjectNode figure = new ObjectNode().put("text", lines), layout = figure.putObject("layout");
         layout.put("width", width).put("height", text.isEmpty() ? 0 : (int) type.height(lines, Theme.PIXELS) + MARGIN);
         type.write(figure);
         layout.withObject("/font").put("color", color);

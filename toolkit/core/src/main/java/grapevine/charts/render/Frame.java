@@ -1,7 +1,7 @@
 package grapevine.charts.render;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 
 /**
  * The margins of a figure beside others, in pixels of the page, chosen so that their plots line up.

@@ -1,7 +1,7 @@
 package grapevine.charts.render;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.figure.Panel;
+import grapevine.charts.json.ObjectNode;
 import java.awt.geom.Rectangle2D;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,7 @@ public record FreeCorner(int panel, boolean left, boolean top) {
                 .findFirst()
                 .orElseGet(() -> PageLayout.of(still.get(0).figure()).legend());
         for (int index : candidates) {
-            ObjectNode bare = still.get(index).figure().deepCopy();
+            ObjectNode bare = (ObjectNode) still.get(index).figure().deepCopy();
             if (!Still.knows(bare) || !bare.at("/layout/xaxis/visible").asBoolean(true)) continue;
             bare.withObject("/layout").put("showlegend", false);
             Occupied occupied = new Occupied(Labels.withRoomForNotes(bare));

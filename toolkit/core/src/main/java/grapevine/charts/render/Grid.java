@@ -1,7 +1,5 @@
 package grapevine.charts.render;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.figure.AxisNames;
 import grapevine.charts.figure.Css;
 import grapevine.charts.figure.Panel;
@@ -10,6 +8,8 @@ import grapevine.charts.figure.Range;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.figure.Words;
 import grapevine.charts.internal.text.Typesetter;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.Arrays;

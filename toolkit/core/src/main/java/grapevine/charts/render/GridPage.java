@@ -1,13 +1,13 @@
 package grapevine.charts.render;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.figure.Panel;
 import grapevine.charts.figure.StrictJson;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.figure.Words;
 import grapevine.charts.internal.text.Typesetter;
+import grapevine.charts.json.ArrayNode;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import java.awt.geom.Rectangle2D;
 import java.util.HashSet;
 import java.util.List;
@@ -33,7 +33,7 @@ public final class GridPage {
     }
 
     public static ObjectNode of(List<Panel> panels, int width, int height) {
-        ObjectNode figure = panels.get(0).figure().deepCopy();
+        ObjectNode figure = (ObjectNode) panels.get(0).figure().deepCopy();
         figure.putArray("data");
         GridPage page = new GridPage(figure, width, height);
         page.layout.remove(List.of("title", "annotations", "legend", "meta", "yaxis2"));
@@ -59,7 +59,7 @@ public final class GridPage {
     /** Puts the legend where the still image has it, with the same line breaks. */
     private void legend(Panel panel) {
         LegendBox box = CommonLegend.box(panel.figure());
-        ObjectNode legend = panel.figure().at("/layout/legend").deepCopy();
+        ObjectNode legend = (ObjectNode) panel.figure().at("/layout/legend").deepCopy();
         layout.put("showlegend", true).set("legend", legend.put("tracegroupgap", 0));
         box.writeTitle(layout);
         boolean below = box.place() == LegendBox.Place.BELOW,
@@ -104,7 +104,8 @@ public final class GridPage {
             layout.withObject("/yaxis" + second).put("anchor", "x" + number).put("overlaying", "y" + number);
         }
         if (own.has("hovermode")) layout.set("hovermode", own.get("hovermode"));
-        for (JsonNode trace : Shapes.withPlacedBars(panel.figure().deepCopy()).path("data")) {
+        for (JsonNode trace :
+                Shapes.withPlacedBars((ObjectNode) panel.figure().deepCopy()).path("data")) {
             ObjectNode copy = (ObjectNode) trace;
             if (copy.has("offset")) layout.put("barmode", "overlay");
             copy.put("xaxis", "x" + number);
@@ -117,7 +118,7 @@ public final class GridPage {
         }
         ArrayNode notes = layout.withArray("/annotations");
         for (JsonNode note : own.path("annotations"))
-            notes.add(note.<ObjectNode>deepCopy().put("xref", "x" + number).put("yref", "y" + number));
+            notes.add(((ObjectNode) note.deepCopy()).put("xref", "x" + number).put("yref", "y" + number));
         ObjectNode title = notes.addObject().put("text", page.around().title());
         title.put("x", left)
                 .put("y", top)
@@ -127,7 +128,7 @@ public final class GridPage {
     }
 
     private void axis(JsonNode own, String letter, String number, double low, double high) {
-        ObjectNode axis = own.deepCopy();
+        ObjectNode axis = (ObjectNode) own.deepCopy();
         axis.put("automargin", false).put("anchor", (letter.equals("x") ? "y" : "x") + number);
         axis.putArray("domain").add(low).add(high);
         if (axis.has("scaleanchor")) axis.put("scaleanchor", axis.path("anchor").asText());

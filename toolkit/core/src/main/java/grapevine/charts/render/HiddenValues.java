@@ -1,11 +1,11 @@
 package grapevine.charts.render;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.figure.FigureBuilder;
 import grapevine.charts.figure.LogGaps;
 import grapevine.charts.figure.Range;
 import grapevine.charts.figure.Words;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,7 +28,9 @@ public final class HiddenValues {
     /** The figure as it is drawn; the same one if its axes show everything. */
     public static ObjectNode noted(ObjectNode original) {
         boolean limited = AXES.stream().anyMatch(id -> isLog(original, id) || isChosen(original, id));
-        if (!limited && infinities(original) == 0 && original.findValue(FigureBuilder.SPANS) == null) return original;
+        if (!limited
+                && infinities(original) == 0
+                && original.findValues(FigureBuilder.SPANS).isEmpty()) return original;
         ObjectNode figure = original.deepCopy();
         note(List.of(figure));
         return figure;

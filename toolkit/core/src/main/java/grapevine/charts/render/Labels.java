@@ -1,11 +1,11 @@
 package grapevine.charts.render;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.figure.Words;
 import grapevine.charts.internal.text.Typesetter;
+import grapevine.charts.json.ArrayNode;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 
@@ -89,7 +89,7 @@ public final class Labels {
         for (String id : List.of("x", "y")) still.around().axis(id).writeBreak(layout, "", 0);
         if (drawn)
             titleAsNote(layout, layout.withObject("/xaxis"), still.around().axis("x"), 0.5, 0);
-        if (under && layout.at("/xaxis/title").isValueNode())
+        if (under && layout.at("/xaxis/title").isTextual())
             Words.title(layout.withObject("/xaxis"), Words.title(layout.path("xaxis")));
         if (under && layout.at("/xaxis/title") instanceof ObjectNode name) name.put("standoff", 4);
         if (drawn) margin.put("l", left); // plotly makes room by itself, but never more than half of the figure
@@ -146,7 +146,7 @@ public final class Labels {
         boolean any = false;
         for (JsonNode note : original.at("/layout/annotations")) any |= beginsAtPoint(note);
         if (!any || !original.at("/layout/xaxis/range").isArray()) return (ObjectNode) original;
-        ObjectNode figure = original.deepCopy();
+        ObjectNode figure = (ObjectNode) original.deepCopy();
         Typesetter type = Typesetter.of(figure);
         ArrayNode range = figure.withArray("/layout/xaxis/range");
         double width =

@@ -1,10 +1,10 @@
 package grapevine.charts.render;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.figure.Range;
 import grapevine.charts.figure.TextWidth;
 import grapevine.charts.figure.Theme;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;

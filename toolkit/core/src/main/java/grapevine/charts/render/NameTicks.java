@@ -1,10 +1,10 @@
 package grapevine.charts.render;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.charts.figure.AxisNames;
 import grapevine.charts.figure.Range;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.internal.text.Typesetter;
+import grapevine.charts.json.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

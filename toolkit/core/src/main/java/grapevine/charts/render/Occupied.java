@@ -1,10 +1,10 @@
 package grapevine.charts.render;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.charts.figure.FigureBuilder;
 import grapevine.charts.figure.Range;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.internal.text.Typesetter;
+import grapevine.charts.json.JsonNode;
 import java.awt.geom.Line2D;
 import java.awt.geom.Path2D;
 import java.awt.geom.Point2D;

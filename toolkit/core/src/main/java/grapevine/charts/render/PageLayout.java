@@ -1,6 +1,6 @@
 package grapevine.charts.render;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.charts.json.JsonNode;
 import java.awt.geom.Rectangle2D;
 
 /**

@@ -1,10 +1,10 @@
 package grapevine.charts.render;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.figure.Words;
 import grapevine.charts.internal.text.Typesetter;
+import grapevine.charts.json.ArrayNode;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import java.awt.geom.Point2D;
 import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ public final class PointLabels {
 
     private PointLabels(JsonNode original) {
         occupied = new Occupied(original);
-        figure = original.deepCopy();
+        figure = (ObjectNode) original.deepCopy();
         logarithmic = Stream.of("x", "y")
                 .filter(letter ->
                         figure.at("/layout/" + letter + "axis/type").asText().equals("log"))
@@ -54,7 +54,7 @@ public final class PointLabels {
             occupied.texts.add(occupied.page.legend().inside(occupied.page.plot()));
         ArrayNode notes = figure.withObject("/layout").putArray("annotations");
         for (JsonNode note : original.at("/layout/annotations")) {
-            ObjectNode copy = note.deepCopy();
+            ObjectNode copy = (ObjectNode) note.deepCopy();
             if (!isUnplaced(note) || place(copy)) notes.add(copy);
             else if (occupied.page.plot().contains(dot(note)))
                 missing.add(note.path("text").asText());
@@ -91,14 +91,16 @@ public final class PointLabels {
 
     /** The figure with its labels in their places; the same one if it has none. */
     static JsonNode placed(JsonNode original) {
-        return original.at("/layout/annotations").findValue(RADIUS) == null
+        return original.at("/layout/annotations").findValues(RADIUS).isEmpty()
                 ? original
                 : new PointLabels(original).figure;
     }
 
     /** The labels of a figure that have no place. */
     public static List<String> missing(JsonNode figure) {
-        return figure.at("/layout/annotations").findValue(RADIUS) == null ? List.of() : new PointLabels(figure).missing;
+        return figure.at("/layout/annotations").findValues(RADIUS).isEmpty()
+                ? List.of()
+                : new PointLabels(figure).missing;
     }
 
     /** Shifts a label to the first free place, and says whether there was one. */
@@ -109,7 +111,7 @@ public final class PointLabels {
         double width = text.getWidth(), height = text.getHeight();
         double radius = note.remove(RADIUS).asDouble(),
                 side = note.remove(ABOVE).asBoolean() ? 1 : -1;
-        boolean mayCross = note.remove(CROSS) != null;
+        boolean mayCross = !note.remove(CROSS).isMissingNode();
         for (String letter : logarithmic) { // plotly places a text by its logarithm
             double value = note.path(letter).asDouble();
             note.put(VALUE + letter, value).put(letter, Math.log10(value));

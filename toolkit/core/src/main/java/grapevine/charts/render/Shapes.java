@@ -1,11 +1,11 @@
 package grapevine.charts.render;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.figure.Css;
 import grapevine.charts.figure.FigureBuilder;
 import grapevine.charts.figure.Histograms;
+import grapevine.charts.json.ArrayNode;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -51,7 +51,7 @@ public final class Shapes {
         for (JsonNode trace : original.path("data"))
             any |= trace.path("type").asText().matches("bar|histogram|box");
         if (!any) return original;
-        ObjectNode figure = original.deepCopy();
+        ObjectNode figure = (ObjectNode) original.deepCopy();
         List<JsonNode> traces = new ArrayList<>();
         for (JsonNode trace : StillAxis.traces(figure, "x")) traces.add(prepared((ObjectNode) trace, traces.size()));
         figure.putArray("data").addAll(traces);
@@ -116,14 +116,14 @@ public final class Shapes {
     }
 
     /** Bars side by side, in front of each other or on top of each other, as the figure asks. */
-    @SuppressWarnings("ReferenceEquality") // two traces with equal numbers still stand side by side
     private JsonNode bars(JsonNode trace) {
         String mode = figure.at("/layout/barmode").asText("group");
         List<JsonNode> all = siblings(trace);
         double width = trace.path("width").asDouble(BAR * distance(all)), left = -width / 2;
         if (mode.equals("group")) {
             width /= all.size();
-            for (int i = 0; all.get(i) != trace; i++) left += width;
+            for (int i = 0; !all.get(i).isSame(trace); i++)
+                left += width; // two with equal numbers still stand side by side
         }
         JsonNode widths = trace.path("width"); // an array for bins that differ
         if (!widths.isArray()) ((ObjectNode) trace).put("width", width).put("offset", left);
@@ -196,7 +196,7 @@ public final class Shapes {
 
     private ObjectNode shape(JsonNode trace, String mode, double line) {
         ObjectNode shape =
-                figure.objectNode().put(MARK, trace.path("type").asText()).put("mode", mode);
+                new ObjectNode().put(MARK, trace.path("type").asText()).put("mode", mode);
         for (String key : List.of("name", "showlegend", "yaxis")) if (trace.has(key)) shape.set(key, trace.get(key));
         shape.putObject("line")
                 .put("color", Css.hex(StillTraces.lineColor(trace)))

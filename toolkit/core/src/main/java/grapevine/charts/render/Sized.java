@@ -1,11 +1,11 @@
 package grapevine.charts.render;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.figure.CellShades;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.figure.Words;
 import grapevine.charts.internal.text.Typesetter;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 
 /** Changes the size of a figure: lines and letters keep their size, and the plot takes the remaining space. */
 public final class Sized {

@@ -1,10 +1,10 @@
 package grapevine.charts.render;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.charts.figure.Css;
 import grapevine.charts.figure.Panel;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.internal.text.Typesetter;
+import grapevine.charts.json.JsonNode;
 import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.RenderingHints;

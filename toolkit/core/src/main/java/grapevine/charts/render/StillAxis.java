@@ -1,8 +1,8 @@
 package grapevine.charts.render;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.charts.figure.Histograms;
 import grapevine.charts.figure.Range;
+import grapevine.charts.json.JsonNode;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,11 +1,10 @@
 package grapevine.charts.render;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.figure.Range;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.figure.Words;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.geom.Rectangle2D;
@@ -48,7 +47,7 @@ final class StillScale {
 
     /** A figure in the font of another one, whose second axis has the numbers and the title of this scale. */
     JsonNode asAxis(JsonNode like) {
-        ObjectNode figure = JsonNodeFactory.instance.objectNode(), layout = figure.putObject("layout");
+        ObjectNode figure = new ObjectNode(), layout = figure.putObject("layout");
         layout.set("font", like.at("/layout/font"));
         layout.putObject("yaxis2")
                 .put("title", Words.title(bar))

@@ -1,9 +1,9 @@
 package grapevine.charts.render;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.charts.figure.Css;
 import grapevine.charts.figure.FigureBuilder;
 import grapevine.charts.figure.Theme;
+import grapevine.charts.json.JsonNode;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.awt.Graphics2D;

@@ -2,10 +2,10 @@ package grapevine.charts.tidy;
 
 import static grapevine.base.Records.require;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.figure.Look;
 import grapevine.charts.figure.Quantity;
 import grapevine.charts.figure.Words;
+import grapevine.charts.json.ObjectNode;
 import grapevine.core.History;
 import grapevine.core.measures.ClientStatistic;
 import grapevine.core.measures.MetricTable;

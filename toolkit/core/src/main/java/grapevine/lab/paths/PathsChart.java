@@ -2,9 +2,6 @@ package grapevine.lab.paths;
 
 import static grapevine.base.Records.require;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.Chart;
 import grapevine.charts.figure.Css;
 import grapevine.charts.figure.FigureBuilder;
@@ -14,6 +11,9 @@ import grapevine.charts.figure.Look;
 import grapevine.charts.figure.StrictJson;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.figure.Words;
+import grapevine.charts.json.ArrayNode;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import grapevine.core.Task;
 import grapevine.graph.MixingMatrix;
 import grapevine.lab.paths.ClientPaths.Moves;

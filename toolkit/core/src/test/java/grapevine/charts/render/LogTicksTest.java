@@ -3,9 +3,8 @@ package grapevine.charts.render;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.figure.Range;
+import grapevine.charts.json.ObjectNode;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -14,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class LogTicksTest {
 
     private static List<String> labels(double low, double high, int pixels) {
-        ObjectNode figure = JsonNodeFactory.instance.objectNode(), axis = figure.withObject("/layout/xaxis");
+        ObjectNode figure = new ObjectNode(), axis = figure.withObject("/layout/xaxis");
         new Range(low, high, true).write(axis);
         LogTicks.choose(figure, "x", pixels);
         LogTicks ticks = LogTicks.of(axis);

@@ -1,7 +1,7 @@
 package grapevine.charts.internal.text;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import java.text.Bidi;
 import java.util.ArrayList;
 import java.util.List;
