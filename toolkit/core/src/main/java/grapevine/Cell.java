@@ -5,7 +5,7 @@ import grapevine.charts.tidy.Factor;
 import grapevine.charts.tidy.Level;
 import grapevine.core.History;
 import grapevine.core.Measurement;
-import grapevine.core.NotFinite;
+import grapevine.core.arrays.NotFinite;
 import grapevine.core.evaluation.DerivedMetrics;
 import grapevine.core.evaluation.TestSample;
 import grapevine.core.measures.ClientStatistic;

@@ -8,7 +8,7 @@ import grapevine.base.Records;
 import grapevine.base.stored.Persistent;
 import grapevine.core.History;
 import grapevine.core.Measurement;
-import grapevine.core.NotFinite;
+import grapevine.core.arrays.NotFinite;
 import grapevine.core.measures.TargetCost;
 import grapevine.lab.code.CodeHash;
 import grapevine.lab.code.CodePieces;

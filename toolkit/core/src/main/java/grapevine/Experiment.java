@@ -12,10 +12,10 @@ import grapevine.channel.Channel;
 import grapevine.channel.Clocks;
 import grapevine.channel.Timing;
 import grapevine.charts.Chart;
-import grapevine.charts.LabelsChart;
 import grapevine.charts.Pictures;
-import grapevine.charts.TopologyDrawing;
 import grapevine.charts.card.Cards;
+import grapevine.charts.figure.LabelsChart;
+import grapevine.charts.figure.TopologyDrawing;
 import grapevine.core.Algorithm;
 import grapevine.core.Attack;
 import grapevine.core.Consensus;
@@ -709,7 +709,7 @@ public final class Experiment {
     public Chart labelsChart() {
         int[][] counts = labels();
         var from = setup.data("labelsChart()");
-        return LabelsChart.of(counts, from.shown(from.source().load()).classes());
+        return Chart.of(LabelsChart.of(counts, from.shown(from.source().load()).classes()));
     }
 
     /** Some training images of each client, as it sees them. */
@@ -719,7 +719,7 @@ public final class Experiment {
 
     /** A drawing of the graph. */
     public Chart topologyChart() {
-        return TopologyDrawing.of(topology().name(), topology().neighbors());
+        return Chart.of(TopologyDrawing.of(topology().name(), topology().neighbors()));
     }
 
     /** Whether both have the same settings, regardless of the order in which they were chosen. */

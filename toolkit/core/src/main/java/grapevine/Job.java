@@ -4,7 +4,7 @@ import static grapevine.base.Records.require;
 
 import grapevine.core.History;
 import grapevine.core.Measurement;
-import grapevine.core.NotFinite;
+import grapevine.core.arrays.NotFinite;
 import grapevine.core.evaluation.TestSample;
 import grapevine.lab.keys.StoredKey;
 import grapevine.lab.migration.OldData;

@@ -16,7 +16,7 @@ import grapevine.base.UserNotes;
 import grapevine.base.files.StoredPaths;
 import grapevine.base.stored.Added;
 import grapevine.base.stored.Persistent;
-import grapevine.charts.PictureText;
+import grapevine.charts.render.PictureText;
 import grapevine.core.Engines;
 import grapevine.data.DataFolder;
 import grapevine.lab.formats.Corrections;

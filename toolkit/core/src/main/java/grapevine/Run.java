@@ -8,7 +8,6 @@ import grapevine.base.files.FileNames;
 import grapevine.charts.Chart;
 import grapevine.charts.Curves;
 import grapevine.charts.Drawable;
-import grapevine.charts.Film;
 import grapevine.charts.Live;
 import grapevine.charts.Pictures;
 import grapevine.charts.Tables;
@@ -19,8 +18,8 @@ import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.Messages.Message;
 import grapevine.core.Metric;
-import grapevine.core.NotFinite;
 import grapevine.core.StoppingRule;
+import grapevine.core.arrays.NotFinite;
 import grapevine.core.evaluation.TestSample;
 import grapevine.core.measures.MetricTable;
 import grapevine.core.measures.TargetCost;
@@ -739,7 +738,8 @@ public final class Run implements AutoCloseable, Drawable {
     /** Draws the graph with each client coloured by a metric. In a notebook, a button plays it round by round. */
     public Chart film(String metric) {
         views.requireHonest("film(metric)");
-        return Film.of(history(), metric, experiment.topology().neighbors()).from(origin());
+        return Trajectories.film(history(), metric, experiment.topology().neighbors())
+                .from(origin());
     }
 
     /**

@@ -5,7 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import grapevine.charts.LabelsChart;
+import grapevine.charts.Chart;
+import grapevine.charts.figure.LabelsChart;
 import grapevine.data.Dataset;
 import grapevine.data.Digits;
 import grapevine.data.JpegNoise;
@@ -126,7 +127,7 @@ class CentralizedTest {
         }
         assertEquals(List.of("#DCEBF7"), new ChartImage(pooled.topologyChart()).colorsBehind("\\d+")); // one disc
         assertArrayEquals(
-                LabelsChart.of(new int[][] {all}, List.of("0123456789".split("")))
+                Chart.of(LabelsChart.of(new int[][] {all}, List.of("0123456789".split(""))))
                         .png(),
                 pooled.labelsChart().png());
     }

@@ -11,7 +11,7 @@ import grapevine.base.NoiseSecret;
 import grapevine.channel.AvailabilityTrace;
 import grapevine.channel.LinkMatrix;
 import grapevine.charts.Chart;
-import grapevine.charts.PictureText;
+import grapevine.charts.render.PictureText;
 import grapevine.data.Csv;
 import grapevine.data.ImageFolder;
 import grapevine.data.TableSource;

@@ -13,7 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import grapevine.algorithms.GossipSgd;
 import grapevine.algorithms.KlAdam;
 import grapevine.charts.Chart;
-import grapevine.charts.PictureText;
+import grapevine.charts.render.PictureText;
 import grapevine.core.Engines;
 import grapevine.data.Csv;
 import grapevine.data.Digits;

@@ -15,8 +15,8 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
-import grapevine.charts.PictureText;
 import grapevine.charts.Scorecard;
+import grapevine.charts.render.PictureText;
 import grapevine.core.Measurement;
 import grapevine.core.Verdict;
 import grapevine.data.Polyps;

@@ -13,7 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
 import grapevine.base.files.StoredPaths;
-import grapevine.charts.PictureText;
+import grapevine.charts.render.PictureText;
 import grapevine.data.Csv;
 import grapevine.data.tables.loading.ReaderRules;
 import grapevine.data.tables.loading.SiteFiles;

@@ -7,6 +7,7 @@ import grapevine.algorithms.GossipSgd;
 import grapevine.core.Algorithm;
 import grapevine.core.Messages.Message;
 import grapevine.core.Round;
+import grapevine.core.traits.Relaying;
 import java.util.List;
 import java.util.function.BiFunction;
 
@@ -30,7 +31,7 @@ record InboxAverage(String call) implements Algorithm<GossipSgd.State> {
         List<List<Message>> inboxes =
                 switch (call) {
                     case "received" -> round.messages().received(new NDList(Y));
-                    case "relay" -> round.messages().relay(model);
+                    case "relay" -> Relaying.relay(round.messages(), model);
                     default -> round.messages().named("model").send(model);
                 };
         NDList rows = new NDList();

@@ -11,6 +11,7 @@ import grapevine.core.Local;
 import grapevine.core.MessageKind;
 import grapevine.core.Promise;
 import grapevine.core.Round;
+import grapevine.core.traits.Relaying;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
 import java.util.Set;
@@ -91,9 +92,11 @@ public record RelaySum(double learningRate) implements Algorithm<RelaySum.State>
         Local local = round.local();
         NDArray Y = local.descend(state.models(), round.scheduled(learningRate), local.steps()); // (1)
         Relays before = Relays.of(state.sums(), state.links());
-        Relays after = Relays.of(round.messages()
-                .relativeTo(LAST_EXCHANGE)
-                .relay((i, j) -> before.sum(Y, i, j), MessageKind.MODEL, MessageKind.COUNTER)); // (2)
+        Relays after = Relays.of(Relaying.relay(
+                round.messages().relativeTo(LAST_EXCHANGE),
+                (i, j) -> before.sum(Y, i, j),
+                MessageKind.MODEL,
+                MessageKind.COUNTER)); // (2)
         NDList X = new NDList();
         for (int i = 0; i < round.messages().clients(); i++) {
             NDList all = after.sum(Y, i, Relays.NOBODY);

@@ -19,6 +19,7 @@ import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.arrays.ClientJobs;
 import grapevine.core.arrays.FloatCopy;
+import grapevine.core.traits.Relaying;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -137,8 +138,7 @@ public record SybilWall(double learningRate, double decay, boolean gossip) imple
         List<RandomGenerator> random = ClientRandom.of(round.local(), X);
         BiFunction<Integer, Integer, NDList> drawn =
                 (i, j) -> KnownHistories.parts(histories[i].draw(clients[j], decay, random.get(i)), X);
-        List<List<Message>> received =
-                round.messages().relativeTo(LAST_EXCHANGE).relay(drawn);
+        List<List<Message>> received = Relaying.relay(round.messages().relativeTo(LAST_EXCHANGE), drawn);
         for (int i = 0; i < clients.length; i++)
             for (Message message : received.get(i))
                 histories[i].receive(clients[message.sender()], KnownHistories.joined(message.parts()));

@@ -36,7 +36,7 @@ import tech.tablesaw.plotly.components.Figure;
  * An immutable chart, live in notebooks and browsers, and a still image elsewhere; both are drawn from the same
  * numbers.
  *
- * <p>{@link Curves}, {@link Trajectories}, {@link Film}, {@link TopologyDrawing} and {@link LabelsChart} make the
+ * <p>{@link Curves}, {@link Trajectories}, {@code Film}, {@code TopologyDrawing} and {@code LabelsChart} make the
  * charts of a run. Any other tablesaw figure becomes a chart by {@link #of(Figure)}:
  *
  * <pre>{@code

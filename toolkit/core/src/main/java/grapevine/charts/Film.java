@@ -7,6 +7,7 @@ import grapevine.charts.figure.Quantity;
 import grapevine.charts.figure.Range;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.figure.Thinned;
+import grapevine.charts.figure.TopologyDrawing;
 import grapevine.charts.figure.Words;
 import grapevine.charts.internal.text.Typesetter;
 import grapevine.charts.json.JsonNode;
@@ -30,7 +31,7 @@ import java.util.List;
  * four rounds above the trajectories. Long runs are shown at 60 rounds, spread evenly. Clients without a number are
  * white.
  */
-public final class Film {
+final class Film {
 
     private static final int FRAMES = 60;
     private static final int STILLS = 4;
@@ -50,14 +51,14 @@ public final class Film {
     private final boolean log; // whether the colours are
     private final Range colors;
 
-    private Film(History history, String metric, List<List<Integer>> neighbors) {
+    Film(History history, String metric, List<List<Integer>> neighbors) {
         List<Measurement> rows = Curves.measured(history, metric);
         this.metric = metric;
         this.frames = Thinned.evenly(rows, FRAMES);
         this.lines = Trajectories.of(history, metric, neighbors.size()).plots().get(0);
         this.log = lines.at("/layout/yaxis/type").asText().equals("log");
         String legend = (log ? "log₁₀ of " : "") + Quantity.words(metric);
-        this.graph = TopologyDrawing.of("", neighbors, new double[neighbors.size()], legend)
+        this.graph = Chart.of(TopologyDrawing.of("", neighbors, new double[neighbors.size()], legend))
                 .figure()
                 .deepCopy();
         this.colors = Range.exactly(
@@ -85,18 +86,6 @@ public final class Film {
     /** The same film with a changed figure of its curves. */
     Film with(ObjectNode changed) {
         return new Film(this, changed);
-    }
-
-    /**
-     * Draws a film.
-     *
-     * @param history the measurements
-     * @param metric a metric with one number per client
-     * @param neighbors the neighbours of each client
-     */
-    public static Chart of(History history, String metric, List<List<Integer>> neighbors) {
-        Trajectories.require("film", history, metric, neighbors.size());
-        return Chart.of(new Film(history, metric, neighbors));
     }
 
     /** The numbers that become colours. */

@@ -5,12 +5,12 @@ import grapevine.base.Records;
 import grapevine.charts.figure.AxisNames;
 import grapevine.charts.figure.CellShades;
 import grapevine.charts.figure.FigureBuilder;
+import grapevine.charts.figure.HeatCells;
 import grapevine.charts.figure.MissingSeeds;
 import grapevine.charts.figure.Quantity;
 import grapevine.charts.figure.Range;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.figure.Words;
-import grapevine.charts.json.ArrayNode;
 import grapevine.charts.json.JsonNode;
 import grapevine.charts.json.ObjectNode;
 import grapevine.charts.render.StillAxis;
@@ -26,14 +26,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.DoubleFunction;
 import java.util.function.DoubleUnaryOperator;
-import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
 /** One metric for each pair of values of two parameters; darker is higher. */
 public final class HeatMap {
-    private static final String EMPTY = "–";
     private static final int MOST_NOTES = 3;
-    static final int CELLS_WITH_NUMBERS = 240; // at most
 
     /**
      * One of the two parameters.
@@ -41,7 +38,11 @@ public final class HeatMap {
      * @param name such as {@code gamma}
      * @param values as they are written along the axis
      */
-    public record Parameter(String name, List<String> values) {}
+    public record Parameter(String name, List<String> values) {
+        HeatCells.Side side() {
+            return new HeatCells.Side(name, values);
+        }
+    }
 
     private HeatMap() {}
 
@@ -73,10 +74,11 @@ public final class HeatMap {
         boolean log = Quantity.spreads(metric)
                 && Arrays.stream(read).flatMapToDouble(Arrays::stream).noneMatch(number -> number <= 0);
         String words = Quantity.words(metric);
-        FigureBuilder plot = plot(Words.title(words, runs), down, across, 34, (log ? "log₁₀ of " : "") + words);
+        FigureBuilder plot = HeatCells.plot(
+                Words.title(words, runs), down.side(), across.side(), 34, (log ? "log₁₀ of " : "") + words);
         DoubleFunction<String> text = log ? HeatMap::briefText : format(read);
         DoubleUnaryOperator shade = number -> log ? Math.log10(brief(number)) : brief(number);
-        for (double[] row : cells) cells(plot, row, k -> shade.applyAsDouble(row[k]), text);
+        for (double[] row : cells) HeatCells.cells(plot, row, k -> shade.applyAsDouble(row[k]), text);
         Range scale = Range.exactly(
                 Arrays.stream(all).flatMapToDouble(Arrays::stream).map(shade).toArray());
         ((ObjectNode) plot.figure.at("/data/0")).put("zmin", scale.low()).put("zmax", scale.high());
@@ -90,8 +92,8 @@ public final class HeatMap {
 
     /** A map of any numbers, which are written into its cells if these are few. The shades span all numbers. */
     static FigureBuilder numbers(Parameter down, Parameter across, double[][] cells, String name, double[][] all) {
-        FigureBuilder plot = plot("", down, across, 34, name);
-        boolean written = cells.length * across.values().size() <= CELLS_WITH_NUMBERS;
+        FigureBuilder plot = HeatCells.plot("", down.side(), across.side(), 34, name);
+        boolean written = cells.length * across.values().size() <= HeatCells.MOST_WITH_NUMBERS;
         Range scale =
                 Range.exactly(Arrays.stream(all).flatMapToDouble(Arrays::stream).toArray());
         boolean fine = scale.high() - scale.low() < 0.05 * Math.abs(scale.high()); // three digits would look alike
@@ -99,7 +101,7 @@ public final class HeatMap {
                 .flatMapToDouble(Arrays::stream)
                 .allMatch(number -> Double.isNaN(number) || (number == Math.rint(number) && Math.abs(number) < 1e6));
         DoubleFunction<String> text = fine || counts ? Quantity::number : format(all);
-        for (double[] row : cells) cells(plot, row, k -> row[k], written ? text : null);
+        for (double[] row : cells) HeatCells.cells(plot, row, k -> row[k], written ? text : null);
         ObjectNode map = (ObjectNode) plot.figure.at("/data/0");
         map.put("zmin", scale.low()).put("zmax", scale.high()).put("hoverinfo", "x+y+z");
         CellShades.paint(plot.figure, Theme.DEEP_SHADES);
@@ -135,12 +137,16 @@ public final class HeatMap {
                 .toArray();
         double farthest = behind.length == 0 ? 1 : behind[behind.length * 3 / 4];
         boolean clipped = behind.length > 0 && behind[behind.length - 1] > farthest;
-        FigureBuilder plot =
-                plot(Words.title(Quantity.words(metric), runs), down, across, 26, "behind the best of the column");
+        FigureBuilder plot = HeatCells.plot(
+                Words.title(Quantity.words(metric), runs),
+                down.side(),
+                across.side(),
+                26,
+                "behind the best of the column");
         plot.layout.put("width", Math.max(Theme.WIDTH, 300 + 46 * best.length));
         plot.layout.put("height", Math.max(300, 250 + 26 * cells.length));
         DoubleFunction<String> text = format(cells);
-        for (double[] row : cells) cells(plot, row, k -> Math.max(-farthest, sign * row[k] - best[k]), text);
+        for (double[] row : cells) HeatCells.cells(plot, row, k -> Math.max(-farthest, sign * row[k] - best[k]), text);
         AxisNames.allowFormulas(plot.figure, down.values());
         AxisNames.allowFormulas(plot.figure, across.values());
         if (clipped) markClipped(plot.figure.at("/data/0").withObject("/colorbar"), farthest);
@@ -164,7 +170,7 @@ public final class HeatMap {
                 .toList();
         MissingSeeds.note(
                 plot.layout,
-                EMPTY,
+                HeatCells.EMPTY,
                 notes.size() > MOST_NOTES
                         ? "not shown, since some seeds have no score"
                         : MissingSeeds.joined(" or ", notes));
@@ -184,28 +190,6 @@ public final class HeatMap {
                 .add("0");
     }
 
-    /** A map without cells, in which each row is this many pixels high. */
-    static FigureBuilder plot(String title, Parameter down, Parameter across, int height, String scale) {
-        int whole = Math.max(260, Math.min(900, 150 + height * down.values().size()));
-        FigureBuilder plot = new FigureBuilder(title, Theme.WIDTH, whole);
-        plot.axis("x", across.name()).put("type", "category").put("showgrid", false);
-        plot.axis("y", down.name())
-                .put("type", "category")
-                .put("showgrid", false)
-                .put("autorange", "reversed");
-        ObjectNode trace = plot.figure.withArray("/data").addObject().put("type", "heatmap");
-        trace.put("showlegend", false).put("hoverinfo", "skip");
-        trace.putObject("colorbar").put("thickness", 16).put("outlinewidth", 0).put("title", scale);
-        across.values().forEach(trace.putArray("x")::add);
-        down.values().forEach(trace.putArray("y")::add);
-        return plot;
-    }
-
-    /** Adds a row of cells, with their numbers if there is room for them. */
-    static void row(FigureBuilder plot, double[] numbers, DoubleUnaryOperator shade, boolean written) {
-        cells(plot, numbers, k -> shade.applyAsDouble(numbers[k]), written ? Quantity::number : null);
-    }
-
     /** Shares, such as accuracies, all get three decimals; other numbers get as many as they need. */
     private static DoubleFunction<String> format(double[][] cells) {
         DoubleSummaryStatistics all = Arrays.stream(cells)
@@ -218,21 +202,6 @@ public final class HeatMap {
 
     private static String briefText(double number) {
         return Quantity.number(brief(number));
-    }
-
-    /** Adds a row of cells, without their numbers if the format is null. */
-    private static void cells(
-            FigureBuilder plot, double[] numbers, IntToDoubleFunction shadeOfColumn, DoubleFunction<String> format) {
-        ArrayNode rows = plot.figure.at("/data/0").withArray("/z"), row = rows.addArray();
-        for (double number : numbers) {
-            if (format != null)
-                plot.note(
-                        row.size(),
-                        rows.size() - 1,
-                        !Double.isFinite(number) ? EMPTY : format.apply(number),
-                        Theme.PIXELS);
-            row.add(FigureBuilder.number(shadeOfColumn.applyAsDouble(row.size())));
-        }
     }
 
     /** Puts a star at the number of one cell, named by its values along both axes. */

@@ -75,6 +75,18 @@ public final class Trajectories {
         return Chart.of(plot.figure);
     }
 
+    /**
+     * Draws a film: the graph with its clients coloured round by round, beside the trajectories.
+     *
+     * @param history the measurements
+     * @param metric a metric with one number per client
+     * @param neighbors the neighbours of each client
+     */
+    public static Chart film(History history, String metric, List<List<Integer>> neighbors) {
+        require("film", history, metric, neighbors.size());
+        return Chart.of(new Film(history, metric, neighbors));
+    }
+
     /** Rejects a metric that is not measured client by client. */
     static void require(String call, History history, String metric, int clients) {
         history.require(metric);

@@ -26,7 +26,7 @@ public enum Geometry implements Consensus {
     }
 
     /** The barycenter for this distance. */
-    public Barycenter barycenter() {
+    Barycenter barycenter() {
         return barycenter;
     }
 

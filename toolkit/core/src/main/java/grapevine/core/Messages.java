@@ -5,7 +5,6 @@ import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.types.DataType;
 import grapevine.base.Records;
 import java.util.List;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /** Ways to send and receive in a round beyond {@link Round#mix}. Every message is counted. */
@@ -156,22 +155,6 @@ public interface Messages {
      */
     default List<List<Message>> received(NDList parts, MessageKind... kinds) {
         return received(parts);
-    }
-
-    /**
-     * Like {@link #received}, but every client sends each neighbour a message of its own: {@link
-     * NamedMessage#send(BiFunction)} without a name.
-     *
-     * @param message the parts that the client of one row sends to the client of another; null sends nothing
-     * @throws UnsupportedOperationException by default; the rounds of an experiment support it
-     */
-    default List<List<Message>> relay(BiFunction<Integer, Integer, NDList> message) {
-        throw new UnsupportedOperationException("relay(message) needs the round of an experiment, got " + this);
-    }
-
-    /** The same with a kind for each part. Compressed parts arrive as they were sent, without CHOCO's step. */
-    default List<List<Message>> relay(BiFunction<Integer, Integer, NDList> message, MessageKind... kinds) {
-        return relay(message);
     }
 
     /**

@@ -176,7 +176,7 @@ public record Dataset(
      *
      * @throws IllegalArgumentException unless each example has one target
      */
-    public Dataset standardisedTargets() {
+    Dataset standardisedTargets() {
         Records.require(
                 metadata.labelSpace() == null,
                 "standardisedTargets() needs numbers to predict, got " + metadata.labelSpace());

@@ -407,7 +407,7 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
     }
 
     /** The clients that receive from client {@code i}; in undirected graphs, its neighbours. */
-    public List<Integer> listeners(int i) {
+    List<Integer> listeners(int i) {
         requireClient("listeners", i);
         return listeners().get(i);
     }

@@ -403,6 +403,7 @@ public final class TrainedModel extends Facade<Predictor> {
         return save(FileNames.path("save(path)", path));
     }
 
+    /** The architecture, its size, its inputs, its outputs and any {@link #epsilon}. */
     @Override
     public String toString() {
         return predictor.summary();

@@ -7,7 +7,7 @@ import grapevine.machine.engines.DenormalMode;
  * compute with them, and gradients are full of them once the loss is near zero. This tells a thread to round them to
  * zero; threads that it starts inherit the setting.
  */
-public final class Denormals {
+final class Denormals {
     private Denormals() {}
 
     /** From now on, this thread rounds denormals to zero. Does nothing unless the system is Linux on x86. */

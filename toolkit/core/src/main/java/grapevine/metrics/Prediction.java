@@ -116,12 +116,12 @@ public record Prediction(double[][] probabilities, double[] expectedEntropy, int
     }
 
     /** The mean of (2) over the examples whose likeliest class is the right one; NaN if there are none. */
-    public double entropyRight() {
+    double entropyRight() {
         return entropy(true);
     }
 
     /** The mean of (2) over the others; above {@link #entropyRight} if errors come with uncertainty. */
-    public double entropyWrong() {
+    double entropyWrong() {
         return entropy(false);
     }
 
@@ -134,7 +134,7 @@ public record Prediction(double[][] probabilities, double[] expectedEntropy, int
     }
 
     /** The mean of (3), in nats: the part of (2) that comes from disagreement between the models. */
-    public double mutualInformation() {
+    double mutualInformation() {
         return entropy() - Arrays.stream(expectedEntropy).average().orElseThrow();
     }
 

@@ -1,7 +1,7 @@
 package grapevine.teaching;
 
 import grapevine.base.Change;
-import grapevine.core.NotFinite;
+import grapevine.core.arrays.NotFinite;
 import grapevine.simulation.Plan;
 import grapevine.simulation.Simulation;
 import grapevine.simulation.Training;

@@ -13,6 +13,7 @@ import grapevine.core.MessageKind;
 import grapevine.core.Messages;
 import grapevine.core.Messages.Message;
 import grapevine.core.Round;
+import grapevine.core.traits.Relaying;
 import grapevine.graph.MixingMatrix;
 import java.util.List;
 
@@ -77,7 +78,10 @@ record Averaging(List<Call> calls) implements Algorithm<Averaging.State> {
             case CLIPPED -> messages.mix(X, new CentredClipping(1e9));
             case RECEIVED -> means(X, messages.received(new NDList(X), MessageKind.MODEL), 0);
             case RELAY ->
-                means(X, messages.relay((i, j) -> new NDList(row(X, i).add(100 * j)), MessageKind.MODEL), 100);
+                means(
+                        X,
+                        Relaying.relay(messages, (i, j) -> new NDList(row(X, i).add(100 * j)), MessageKind.MODEL),
+                        100);
             case TWICE -> round.mix(round.mix(X));
             case WIDE -> messages.mix(X.repeat(1, WIDTH), MessageKind.MODEL).get(":, 0:1");
             case SHARES -> messages.mix(X, MessageKind.SHARES);
@@ -93,8 +97,10 @@ record Averaging(List<Call> calls) implements Algorithm<Averaging.State> {
                 int[] made = {0};
                 yield means(
                         X,
-                        messages.relay(
-                                (i, j) -> new NDList(row(X, i).zerosLike().add(made[0]++)), MessageKind.VALUES),
+                        Relaying.relay(
+                                messages,
+                                (i, j) -> new NDList(row(X, i).zerosLike().add(made[0]++)),
+                                MessageKind.VALUES),
                         0);
             }
             case PLUS_100_AT_SERVER -> round.mix(X).add(messages.reachServer() ? 100 : 0);

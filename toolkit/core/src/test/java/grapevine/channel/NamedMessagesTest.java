@@ -19,6 +19,7 @@ import grapevine.core.Messages;
 import grapevine.core.Messages.Message;
 import grapevine.core.Promise;
 import grapevine.core.Round;
+import grapevine.core.traits.Relaying;
 import grapevine.fixtures.NotebookCells;
 import grapevine.fixtures.StandardError;
 import grapevine.graph.Topology;
@@ -108,14 +109,19 @@ class NamedMessagesTest {
 
     @Test
     void relaySendsNothingForNullAndCountsEachSize() {
-        assertEquals(0, after(1, sending((X, m) -> m.relay((i, j) -> null))).messages());
+        assertEquals(
+                0,
+                after(1, sending((X, m) -> Relaying.relay(m, (i, j) -> null))).messages());
         assertEquals(
                 2,
-                after(1, sending((X, m) -> m.relay((i, j) -> i == 0 ? new NDList(X.get(i)) : null)))
+                after(1, sending((X, m) -> Relaying.relay(m, (i, j) -> i == 0 ? new NDList(X.get(i)) : null)))
                         .messages());
         assertEquals(
                 32_032,
-                after(1, sending((X, m) -> m.relay((i, j) -> new NDList(X.get(i).repeat(j == (i + 1) % 4 ? 1 : 1000)))))
+                after(
+                                1,
+                                sending((X, m) -> Relaying.relay(
+                                        m, (i, j) -> new NDList(X.get(i).repeat(j == (i + 1) % 4 ? 1 : 1000)))))
                         .bytes());
     }
 

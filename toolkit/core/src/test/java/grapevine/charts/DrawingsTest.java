@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.charts.figure.GraphLayout;
+import grapevine.charts.figure.LabelsChart;
+import grapevine.charts.figure.TopologyDrawing;
 import grapevine.charts.json.JsonNode;
 import grapevine.fixtures.ChartImage;
 import grapevine.fixtures.ChartJson;
@@ -54,13 +56,15 @@ class DrawingsTest {
     @Test
     void everyLinkIsDrawnOnce() throws Exception {
         assertArrayEquals(new int[] {0, 1, 0, 3, 1, 2, 2, 3}, GraphLayout.links(RING));
-        assertEquals(12, json(TopologyDrawing.of("ring", RING)).at("/data/0/y").size()); // two ends and a gap per link
+        assertEquals(
+                12,
+                json(Chart.of(TopologyDrawing.of("ring", RING))).at("/data/0/y").size()); // two ends and a gap per link
     }
 
     @Test
     void oneWayLinksPointAtTheClientThatHears() throws Exception {
         List<List<Integer>> heard = List.of(List.of(3), List.of(0), List.of(1), List.of(2)); // 0 -> 1 -> 2 -> 3 -> 0
-        JsonNode json = json(TopologyDrawing.of("one way", heard)), heads = json.at("/data/2");
+        JsonNode json = json(Chart.of(TopologyDrawing.of("one way", heard))), heads = json.at("/data/2");
         assertEquals(12, json.at("/data/0/y").size());
         assertEquals(4 * 4, heads.path("y").size()); // end, tip, end and a gap per link
         double[][] places = GraphLayout.of(heard);
@@ -78,12 +82,13 @@ class DrawingsTest {
                 assertTrue(fromTip > rim, "the ends are further back");
             }
         }
-        assertFalse(json(TopologyDrawing.of("ring", RING)).at("/data/2").isObject());
+        assertFalse(
+                json(Chart.of(TopologyDrawing.of("ring", RING))).at("/data/2").isObject());
     }
 
     @Test
     void clientsCarryTheirNumbersAndTheirValues() throws Exception {
-        JsonNode json = json(TopologyDrawing.of("ring", RING, new double[] {1, 2, Double.NaN, 4}, "loss"));
+        JsonNode json = json(Chart.of(TopologyDrawing.of("ring", RING, new double[] {1, 2, Double.NaN, 4}, "loss")));
         assertEquals("[\"0\",\"1\",\"2\",\"3\"]", json.at("/data/1/text").toString());
         assertEquals(
                 "[1.0,2.0,\"#FFFFFF\",4.0]", json.at("/data/1/marker/color").toString());
@@ -129,12 +134,13 @@ class DrawingsTest {
     @Test
     @Tag("slow")
     void largeDrawingsHaveSmallDiscsAndSayWhichPartOfTheLinksTheyShow() throws Exception {
-        JsonNode json = json(TopologyDrawing.of("all", Topology.complete(300).neighbors()));
+        JsonNode json =
+                json(Chart.of(TopologyDrawing.of("all", Topology.complete(300).neighbors())));
         assertEquals(
                 "all, 20,000 of 44,850 links", json.at("/layout/title/text").asText());
         assertEquals(3 * 20_000, json.at("/data/0/x").size());
-        JsonNode large =
-                json(TopologyDrawing.of("", Topology.directedExponential(1000).neighbors()));
+        JsonNode large = json(Chart.of(
+                TopologyDrawing.of("", Topology.directedExponential(1000).neighbors())));
         assertEquals(2, large.path("data").size(), "no arrow heads");
         JsonNode discs = large.at("/data/1");
         assertEquals("", discs.at("/text/999").asText());
@@ -143,30 +149,33 @@ class DrawingsTest {
 
     @Test
     void aDrawingIsNamedByItsTitle() {
-        assertEquals("Chart: ring of 4", TopologyDrawing.of("ring of 4", RING).toString());
+        assertEquals(
+                "Chart: ring of 4",
+                Chart.of(TopologyDrawing.of("ring of 4", RING)).toString());
     }
 
     @Test
     void oneClientAloneAndNoLinksAreDrawn() {
         String disc = "#DCEBF7", link = "#A0A8B0";
-        ChartImage alone = new ChartImage(TopologyDrawing.of("alone", List.of(List.of())));
+        ChartImage alone = new ChartImage(Chart.of(TopologyDrawing.of("alone", List.of(List.of()))));
         assertEquals(List.of(disc), alone.colorsBehind("\\d"));
-        ChartImage empty = new ChartImage(TopologyDrawing.of("empty", List.of(List.of(), List.of())));
+        ChartImage empty = new ChartImage(Chart.of(TopologyDrawing.of("empty", List.of(List.of(), List.of()))));
         assertEquals(List.of(disc, disc), empty.colorsBehind("\\d"));
         assertEquals(0, alone.area(link) + empty.area(link));
-        assertTrue(new ChartImage(TopologyDrawing.of("ring", RING)).area(link) > 100);
+        assertTrue(new ChartImage(Chart.of(TopologyDrawing.of("ring", RING))).area(link) > 100);
     }
 
     @Test
     void aValueIsNeededForEachClient() {
         Exception e = assertThrows(
-                IllegalArgumentException.class, () -> TopologyDrawing.of("ring", RING, new double[3], "loss"));
+                IllegalArgumentException.class,
+                () -> Chart.of(TopologyDrawing.of("ring", RING, new double[3], "loss")));
         assertEquals("a drawing needs one value per client (4), got 3", e.getMessage());
     }
 
     @Test
     void labelsShowCountsByClientAndClass() throws Exception {
-        JsonNode json = json(LabelsChart.of(new int[][] {{1, 2, 3}, {4, 5, 1200}}, List.of("3", "5", "8")));
+        JsonNode json = json(Chart.of(LabelsChart.of(new int[][] {{1, 2, 3}, {4, 5, 1200}}, List.of("3", "5", "8"))));
         assertEquals("[[1.0,2.0,3.0],[4.0,5.0,1200.0]]", json.at("/data/0/z").toString());
         assertEquals("[\"3\",\"5\",\"8\"]", json.at("/data/0/x").toString());
         assertEquals("1,200", json.at("/layout/annotations/5/text").asText());
@@ -176,7 +185,7 @@ class DrawingsTest {
     void manyCellsHaveNoNumbers() throws Exception {
         int[][] counts = IntStream.range(0, 100).mapToObj(i -> new int[3]).toArray(int[][]::new);
         counts[0][1] = 7;
-        Chart chart = LabelsChart.of(counts, List.of("a", "b", "c"));
+        Chart chart = Chart.of(LabelsChart.of(counts, List.of("a", "b", "c")));
         assertFalse(json(chart).at("/layout").has("annotations"));
         assertEquals("samples", json(chart).at("/data/0/colorbar/title").asText());
         PrintedChart printed = PrintedChart.of(chart);
@@ -191,8 +200,8 @@ class DrawingsTest {
         int[][] many = new int[64][100], few = new int[2][3];
         many[63][99] = few[1][2] = 9;
         List<String> names = IntStream.range(0, 100).mapToObj(i -> "c" + i).toList();
-        JsonNode dark = json(LabelsChart.of(many, names)).at("/data/0/colorscale"),
-                pale = json(LabelsChart.of(few, names.subList(0, 3))).at("/data/0/colorscale");
+        JsonNode dark = json(Chart.of(LabelsChart.of(many, names))).at("/data/0/colorscale"),
+                pale = json(Chart.of(LabelsChart.of(few, names.subList(0, 3)))).at("/data/0/colorscale");
         assertEquals("[1.0,\"#00406A\"]", dark.path(dark.size() - 1).toString());
         assertEquals("[1.0,\"#6CB0DE\"]", pale.path(pale.size() - 1).toString());
     }
@@ -200,7 +209,8 @@ class DrawingsTest {
     @Test
     void aCountIsNeededForEachClass() {
         Exception e = assertThrows(
-                IllegalArgumentException.class, () -> LabelsChart.of(new int[][] {{1, 2}, {1}}, List.of("a", "b")));
+                IllegalArgumentException.class,
+                () -> Chart.of(LabelsChart.of(new int[][] {{1, 2}, {1}}, List.of("a", "b"))));
         assertEquals("a chart of labels needs one count per class (2), got 1 for client 1", e.getMessage());
     }
 

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.charts.figure.ConfusionChart;
+import grapevine.charts.figure.LabelsChart;
+import grapevine.charts.figure.TopologyDrawing;
 import grapevine.fixtures.ChartJson;
 import grapevine.fixtures.PrintedChart;
 import grapevine.fixtures.SampleHistories;
@@ -51,11 +54,11 @@ class EveryChartTest {
             assertEquals(before.x("SGD"), after.x("GT"), 6);
             assertEquals(before.y("SGD"), after.y("GT"), 0.1);
         }
-        Chart confusion = ConfusionChart.of("", new int[][] {{5, 6}, {7, 8}}, List.of("g", "h"));
+        Chart confusion = Chart.of(ConfusionChart.of("", new int[][] {{5, 6}, {7, 8}}, List.of("g", "h")));
         assertEquals(2, PrintedChart.of(confusion.names("gamma", "hadron")).count("hadron"));
         assertEquals(
                 1,
-                PrintedChart.of(LabelsChart.of(new int[][] {{1, 2}}, List.of("g", "h"))
+                PrintedChart.of(Chart.of(LabelsChart.of(new int[][] {{1, 2}}, List.of("g", "h")))
                                 .names("a", "b"))
                         .count("b"));
         refused(
@@ -96,7 +99,7 @@ class EveryChartTest {
 
     @Test
     void aCallWithoutMeaningSaysWhatToDo() {
-        Chart graph = TopologyDrawing.of("ring", SQUARE);
+        Chart graph = Chart.of(TopologyDrawing.of("ring", SQUARE));
         refused(
                 "names(names) needs curves, or names along bars, boxes or a heat map, got \"ring\", which has none; title(text) changes its title",
                 () -> graph.names("a"));
@@ -107,7 +110,7 @@ class EveryChartTest {
 
     @Test
     void aFilmsStillPictureTakesASizeALegendAndASubtitle() {
-        Chart film = Film.of(SampleHistories.accuracy(), "accuracy", List.of(List.of(1), List.of(0)))
+        Chart film = Trajectories.film(SampleHistories.accuracy(), "accuracy", List.of(List.of(1), List.of(0)))
                 .subtitle("two clients")
                 .panel(0, p -> p.legend(Legend.NONE))
                 .size(Size.inches(3.3, 3.3));
@@ -124,7 +127,7 @@ class EveryChartTest {
 
     @Test
     void aGraphStaysRound() {
-        Chart graph = TopologyDrawing.of("", SQUARE);
+        Chart graph = Chart.of(TopologyDrawing.of("", SQUARE));
         for (Chart chart :
                 List.of(graph.size(Size.ONE_COLUMN), Chart.row(graph, MAP).size(Size.inches(4, 4)))) {
             Rectangle2D ring = PrintedChart.of(chart).area("#DCEBF7", 0, chart.width() == 356 ? 356 : 170);

@@ -41,7 +41,7 @@ class FilmTest {
 
     @Test
     void everyFrameColoursTheClientsByTheirNumbersAndMovesTheLine() throws Exception {
-        JsonNode json = json(Film.of(THREE, "value", PATH)), second = json.at("/frames/1");
+        JsonNode json = json(Trajectories.film(THREE, "value", PATH)), second = json.at("/frames/1");
         assertEquals("[0.0,1.0,4.0]", json.at("/data/1/marker/color").toString());
         assertEquals("1", second.path("name").asText());
         assertEquals("[1.0,2.0,3.0]", second.at("/data/0/marker/color").toString());
@@ -55,7 +55,7 @@ class FilmTest {
 
     @Test
     void theSameNumberHasTheSameColourInAllFrames() throws Exception {
-        JsonNode json = json(Film.of(THREE, "value", PATH));
+        JsonNode json = json(Trajectories.film(THREE, "value", PATH));
         assertEquals(0, json.at("/data/1/marker/cmin").asDouble());
         assertEquals(4, json.at("/data/1/marker/cmax").asDouble());
         for (JsonNode frame : json.path("frames"))
@@ -68,7 +68,7 @@ class FilmTest {
 
     @Test
     void theSliderAndTheButtonsGoToTheFrames() throws Exception {
-        JsonNode layout = json(Film.of(THREE, "value", PATH)).path("layout");
+        JsonNode layout = json(Trajectories.film(THREE, "value", PATH)).path("layout");
         assertEquals("[\"1\"]", layout.at("/sliders/0/steps/1/args/0").toString());
         assertEquals("animate", layout.at("/sliders/0/steps/1/method").asText());
         assertEquals("null", layout.at("/updatemenus/0/buttons/0/args/0").toString()); // all
@@ -77,7 +77,7 @@ class FilmTest {
 
     @Test
     void theTrajectoriesStandBesideTheGraphOnAxesOfTheirOwn() throws Exception {
-        JsonNode json = json(Film.of(THREE, "value", PATH));
+        JsonNode json = json(Trajectories.film(THREE, "value", PATH));
         assertEquals("client 0", json.at("/data/2/name").asText());
         assertEquals("x2", json.at("/data/2/xaxis").asText());
         assertEquals("y2", json.at("/layout/xaxis2/anchor").asText());
@@ -88,7 +88,7 @@ class FilmTest {
 
     @Test
     void aLongRunHasSixtyFramesWithTheFirstAndTheLast() throws Exception {
-        JsonNode frames = json(Film.of(noise(2, 1000), "value", List.of(List.of(1), List.of(0))))
+        JsonNode frames = json(Trajectories.film(noise(2, 1000), "value", List.of(List.of(1), List.of(0))))
                 .path("frames");
         assertEquals(60, frames.size());
         assertEquals("0", frames.at("/0/name").asText());
@@ -97,14 +97,15 @@ class FilmTest {
 
     @Test
     void aFilmOfManyClientsIsSmallEnoughForAPage() {
-        Chart film = Film.of(noise(64, 500), "value", Topology.torus(8, 8).neighbors());
+        Chart film =
+                Trajectories.film(noise(64, 500), "value", Topology.torus(8, 8).neighbors());
         assertTrue(film.json().length() < 300_000, film.json().length() + " characters");
     }
 
     @Test
     void aClientWithoutANumberIsWhite() throws Exception {
         History history = SampleHistories.of("value", new double[] {1, 3, 4}, new double[] {1, Double.NaN, 1 / 0.0});
-        Chart film = Film.of(history, "value", PATH);
+        Chart film = Trajectories.film(history, "value", PATH);
         assertEquals(
                 "[1.0,\"#FFFFFF\",\"#FFFFFF\"]",
                 json(film).at("/frames/1/data/0/marker/color").toString());
@@ -121,7 +122,7 @@ class FilmTest {
     @Test
     void aMetricThatSpreadsIsColouredByItsLogarithm() throws Exception {
         History history = SampleHistories.of("error", new double[] {100, 1, 0}, new double[] {0.01, 0.1, 1});
-        JsonNode json = json(Film.of(history, "error", PATH));
+        JsonNode json = json(Trajectories.film(history, "error", PATH));
         assertEquals("[2.0,0.0,\"#FFFFFF\"]", json.at("/data/1/marker/color").toString());
         assertEquals("log₁₀ of error", json.at("/data/1/marker/colorbar/title").asText());
         assertEquals("[\"100\",\"1\",\"0\"]", json.at("/data/1/customdata").toString());
@@ -129,13 +130,13 @@ class FilmTest {
 
     @Test
     void theStartAloneHasNoControlsAndAClientAloneIsDrawn() throws Exception {
-        Chart start = Film.of(SampleHistories.of("value", new double[] {1, 2, 4}), "value", PATH);
+        Chart start = Trajectories.film(SampleHistories.of("value", new double[] {1, 2, 4}), "value", PATH);
         assertFalse(json(start).has("frames"));
         assertFalse(json(start).path("layout").has("sliders"));
         assertEquals(
                 List.of(Theme.SCALE.get(0), Theme.SCALE.get(1), Theme.SCALE.get(3)), new ChartImage(start).discs());
-        Chart alone =
-                Film.of(SampleHistories.of("value", new double[] {1}, new double[] {2}), "value", List.of(List.of()));
+        Chart alone = Trajectories.film(
+                SampleHistories.of("value", new double[] {1}, new double[] {2}), "value", List.of(List.of()));
         assertEquals(2, json(alone).path("frames").size());
         assertEquals(List.of(Theme.SCALE.get(0), Theme.SCALE.get(3)), new ChartImage(alone).discs());
     }
@@ -143,7 +144,7 @@ class FilmTest {
     @Test
     void oneWayLinksKeepTheirHeads() throws Exception {
         Topology graph = Topology.directedRing(4);
-        JsonNode json = json(Film.of(noise(4, 3), "value", graph.neighbors()));
+        JsonNode json = json(Trajectories.film(noise(4, 3), "value", graph.neighbors()));
         assertEquals("directions", json.at("/data/2/name").asText());
         assertEquals("client 0", json.at("/data/3/name").asText());
     }
@@ -151,7 +152,7 @@ class FilmTest {
     @Test
     void theStillImageShowsTheGraphAtFourRoundsAboveTheTrajectories() throws Exception {
         double[][] rows = {{0, 0, 0}, {1, 1, 1}, {2, 2, 2}, {3, 3, 3}};
-        Chart film = Film.of(SampleHistories.of("value", rows), "value", PATH);
+        Chart film = Trajectories.film(SampleHistories.of("value", rows), "value", PATH);
         BufferedImage image = ImageIO.read(new ByteArrayInputStream(film.png()));
         assertEquals(2 * film.width(), image.getWidth());
         assertEquals(2 * film.height(), image.getHeight());
@@ -167,7 +168,7 @@ class FilmTest {
     @Test
     void aMetricWithOneNumberForAllIsRefused() {
         History history = SampleHistories.of("V", new double[] {1});
-        Exception e = assertThrows(IllegalArgumentException.class, () -> Film.of(history, "V", PATH));
+        Exception e = assertThrows(IllegalArgumentException.class, () -> Trajectories.film(history, "V", PATH));
         assertEquals(
                 "film(metric) needs a metric with one number per client (3), got V with 1; chart(\"V\") draws it",
                 e.getMessage());

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.charts.figure.LabelsChart;
 import grapevine.charts.internal.text.Formula;
 import grapevine.charts.json.JsonNode;
 import grapevine.fixtures.ChartJson;
@@ -69,7 +70,8 @@ class FormulaTest {
     void dollarSignsStayTextUnlessAskedAndAlwaysInData() {
         String price = "$5 to $9";
         assertEquals(1, PrintedChart.of(CHART.title(price).style(Style.SERIF)).count(price));
-        Chart classes = LabelsChart.of(new int[][] {{1}}, List.of(price)).style(MATH);
+        Chart classes =
+                Chart.of(LabelsChart.of(new int[][] {{1}}, List.of(price))).style(MATH);
         assertEquals(1, PrintedChart.of(classes).count(price));
         assertFalse(classes.json().contains("--formula"));
         Chart mixed = Chart.row(CHART.title("$x$").style(MATH), CHART.title(price));

@@ -146,7 +146,7 @@ class GridTest {
 
     @Test
     void aFilmTakesTitlesAxesAndStyles() {
-        Chart film = Film.of(SampleHistories.accuracy(), "accuracy", List.of(List.of(1), List.of(0)))
+        Chart film = Trajectories.film(SampleHistories.accuracy(), "accuracy", List.of(List.of(1), List.of(0)))
                 .title("two clients")
                 .y(y -> y.title("score").range(0, 2))
                 .style(Style.SERIF);
@@ -172,7 +172,7 @@ class GridTest {
     @Test
     void whatHasNoSinglePlotIsRefused() {
         Chart row = Chart.row(ROUNDS, MESSAGES);
-        Chart film = Film.of(SampleHistories.accuracy(), "accuracy", List.of(List.of(1), List.of(0)));
+        Chart film = Trajectories.film(SampleHistories.accuracy(), "accuracy", List.of(List.of(1), List.of(0)));
         refused("row(charts) needs at least one chart, got none; Chart.row(a, b)", Chart::row);
         refused(
                 "grid(columns, charts) needs at least 1 column, got 0; Chart.grid(2, a, b, c, d) has two",

@@ -3,6 +3,8 @@ package grapevine.charts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import grapevine.charts.figure.LabelsChart;
+import grapevine.charts.figure.TopologyDrawing;
 import grapevine.charts.json.JsonNode;
 import grapevine.core.History;
 import grapevine.fixtures.ChartJson;
@@ -33,13 +35,13 @@ class NamesTest {
                 Curves.of(Map.of(name, history), name, "rounds"),
                 Chart.row(Curves.of(runs, name, "rounds").legend(Legend.BELOW)),
                 Trajectories.of(history, name, 2),
-                Film.of(history, name, PAIR),
+                Trajectories.film(history, name, PAIR),
                 Scores.of(List.of(name, "other"), Map.of(name, runs), name, Band.RANGE),
                 HeatMap.of(names, names, new double[][] {{1}}, name, runs.values()),
                 Ranks.of(name, name, List.of(name), List.of(name), runs),
-                LabelsChart.of(new int[][] {{1}}, List.of(name)),
+                Chart.of(LabelsChart.of(new int[][] {{1}}, List.of(name))),
                 Reliability.of(name, new int[] {1, 2}, x, x),
-                TopologyDrawing.of(name, PAIR, x, name),
+                Chart.of(TopologyDrawing.of(name, PAIR, x, name)),
                 Chart.of(new Figure(
                         Layout.builder(name).build(),
                         ScatterTrace.builder(x, x).name(name).build())));

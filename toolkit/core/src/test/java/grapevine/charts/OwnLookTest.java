@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.charts.figure.LabelsChart;
 import grapevine.charts.figure.Look;
+import grapevine.charts.figure.TopologyDrawing;
 import grapevine.charts.json.JsonNode;
 import grapevine.fixtures.PrintedChart;
 import grapevine.fixtures.SampleHistories;
@@ -136,11 +138,11 @@ class OwnLookTest {
         refused(
                 "range(low, high) needs numbers above 0 on a logarithmic axis, got 0.0 and 1.0; linear() shows all numbers",
                 () -> CHART.y(y -> y.range(0, 1).log()));
-        Chart labels = LabelsChart.of(new int[][] {{1, 2}}, List.of("a", "b"));
+        Chart labels = Chart.of(LabelsChart.of(new int[][] {{1, 2}}, List.of("a", "b")));
         refused(
                 "x(change) needs an axis of numbers for a range or a scale, got one of names: a, b",
                 () -> labels.x(x -> x.log()));
-        Chart graph = TopologyDrawing.of("two", List.of(List.of(1), List.of(0)));
+        Chart graph = Chart.of(TopologyDrawing.of("two", List.of(List.of(1), List.of(0))));
         refused("x(change) needs a chart with axes, got \"two\" without", () -> graph.x(x -> x.title("a")));
         refused("log() needs numbers above 0, got none; linear() shows all numbers", () -> SampleHistories.chart(
                         SampleHistories.of("loss", new double[] {0}))

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import grapevine.charts.figure.ChartNotes;
 import grapevine.charts.figure.FigureBuilder;
 import grapevine.charts.figure.StrictJson;
+import grapevine.charts.figure.TopologyDrawing;
 import grapevine.charts.figure.Words;
 import grapevine.charts.json.JsonNode;
 import grapevine.charts.render.PageLayout;
@@ -87,7 +88,7 @@ class PaperSizeTest {
 
     @Test
     void panelsKeepTheirTitlesUnlessTheseRepeatTheAxes() {
-        Chart graph = TopologyDrawing.of("pair", List.of(List.of(1), List.of(0)));
+        Chart graph = Chart.of(TopologyDrawing.of("pair", List.of(List.of(1), List.of(0))));
         Chart row = Chart.row(lines("drop", 0, 1), CURVES.title("loss over rounds"), graph)
                 .defaultTitle("all")
                 .size(Size.TWO_COLUMNS);

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.charts.figure.LabelsChart;
+import grapevine.charts.figure.TopologyDrawing;
 import grapevine.fixtures.SampleHistories;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
@@ -46,8 +48,10 @@ class PaperTest {
         Map<String, Chart> kinds = new LinkedHashMap<>();
         kinds.put("accuracy over rounds", Curves.of(SampleHistories.two(), "accuracy", "rounds"));
         kinds.put("client 0", Trajectories.of(SampleHistories.accuracy(), "accuracy", 2));
-        kinds.put("three", TopologyDrawing.of("three", ring));
-        kinds.put("samples per client and class", LabelsChart.of(new int[][] {{1, 2}, {3, 4}}, List.of("a", "b")));
+        kinds.put("three", Chart.of(TopologyDrawing.of("three", ring)));
+        kinds.put(
+                "samples per client and class",
+                Chart.of(LabelsChart.of(new int[][] {{1, 2}, {3, 4}}, List.of("a", "b"))));
         kinds.put(
                 "rounds to 90 %",
                 Chart.of(new Figure(
@@ -121,8 +125,8 @@ class PaperTest {
 
     @Test
     void cellsTooSmallForTheirNumbersHaveNone() {
-        Chart few = LabelsChart.of(new int[8][10], List.of("0123456789".split(""))),
-                many = LabelsChart.of(new int[40][10], List.of("0123456789".split("")));
+        Chart few = Chart.of(LabelsChart.of(new int[8][10], List.of("0123456789".split("")))),
+                many = Chart.of(LabelsChart.of(new int[40][10], List.of("0123456789".split(""))));
         assertEquals(
                 80, few.size(Size.ONE_COLUMN).figure().at("/layout/annotations").size());
         assertEquals(

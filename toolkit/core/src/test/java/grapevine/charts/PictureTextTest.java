@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import grapevine.charts.figure.Panel;
 import grapevine.charts.render.Paper;
+import grapevine.charts.render.PictureText;
 import grapevine.charts.render.Png;
 import grapevine.fixtures.SampleHistories;
 import java.io.ByteArrayInputStream;

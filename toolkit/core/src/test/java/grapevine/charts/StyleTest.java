@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.charts.figure.Words;
 import grapevine.charts.json.JsonNode;
+import grapevine.charts.render.PictureText;
 import grapevine.core.History;
 import grapevine.fixtures.ChartJson;
 import grapevine.fixtures.PrintedChart;

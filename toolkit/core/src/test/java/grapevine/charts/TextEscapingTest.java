@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.charts.figure.LabelsChart;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -104,7 +105,7 @@ class TextEscapingTest {
     }
 
     private static Chart labels(String name) {
-        return LabelsChart.of(new int[][] {{1}}, List.of(name));
+        return Chart.of(LabelsChart.of(new int[][] {{1}}, List.of(name)));
     }
 
     private static String warnings(Runnable action) {

@@ -20,7 +20,7 @@ import grapevine.algorithms.PushSum;
 import grapevine.algorithms.Scaffold;
 import grapevine.base.Records;
 import grapevine.core.Algorithm;
-import grapevine.core.NotFinite;
+import grapevine.core.arrays.NotFinite;
 import grapevine.graph.ServerWeights;
 import grapevine.schedules.CosineDecay;
 import grapevine.schedules.InverseDecay;

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import org.dflib.jjava.jupyter.kernel.display.mime.MIMEType;
 
 /** Runs a script of cells without a notebook, with the same imports, and prints the last value of each cell. */
-public final class Exec {
+final class Exec {
 
     private static final Pattern EXIT = Pattern.compile("(?m)^/exit\\b[ \t]*(\\d*).*$");
 

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 import org.zeromq.ZMQException;
 
 /** Runs the kernel for one notebook. */
-public final class Main {
+final class Main {
 
     private static final Logger LOG = LoggerFactory.getLogger("grapevine.kernel");
 

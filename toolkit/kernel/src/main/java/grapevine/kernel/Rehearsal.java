@@ -27,7 +27,7 @@ import org.zeromq.ZMQ;
  * Starts a kernel and sends it the first requests of a typical notebook, so that Java can record the classes it needs
  * to start.
  */
-public final class Rehearsal {
+final class Rehearsal {
     private static final org.slf4j.Logger LOG = LoggerFactory.getLogger("grapevine.kernel");
 
     private static final int PATIENCE_MILLIS = 60_000;

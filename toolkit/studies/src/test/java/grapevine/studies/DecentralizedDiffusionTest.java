@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import grapevine.core.NotFinite;
+import grapevine.core.arrays.NotFinite;
 import grapevine.data.Dataset;
 import grapevine.data.Digits;
 import grapevine.data.Samples;

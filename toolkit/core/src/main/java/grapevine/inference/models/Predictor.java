@@ -158,7 +158,6 @@ public record Predictor(
     }
 
     /** Its name, size, inputs and outputs in one line. */
-    /** The architecture, its size, its inputs, its outputs and any {@link #epsilon}. */
     public String summary() {
         return String.format(
                 Locale.ROOT,

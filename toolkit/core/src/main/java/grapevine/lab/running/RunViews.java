@@ -4,9 +4,9 @@ import static grapevine.base.Records.require;
 
 import ai.djl.ndarray.NDArray;
 import grapevine.charts.Chart;
-import grapevine.charts.ConfusionChart;
 import grapevine.charts.Pictures;
 import grapevine.charts.Reliability;
+import grapevine.charts.figure.ConfusionChart;
 import grapevine.core.Classifier;
 import grapevine.core.Snapshot;
 import grapevine.core.Task;
@@ -48,7 +48,7 @@ public record RunViews(Runner run, Object experiment) {
 
     public Chart confusionChart(String model, ClassificationReport report) {
         String title = "confusion matrix of " + model + " after round " + run.loop.round();
-        return ConfusionChart.of(title, report.confusionMatrix(), report.classes());
+        return Chart.of(ConfusionChart.of(title, report.confusionMatrix(), report.classes()));
     }
 
     public ClassificationReport report(String call, int client) {

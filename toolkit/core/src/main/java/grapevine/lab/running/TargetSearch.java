@@ -3,7 +3,7 @@ package grapevine.lab.running;
 import grapevine.base.Records;
 import grapevine.core.History;
 import grapevine.core.Measurement;
-import grapevine.core.NotFinite;
+import grapevine.core.arrays.NotFinite;
 import grapevine.core.evaluation.DerivedMetrics;
 import grapevine.core.measures.ClientStatistic;
 import grapevine.core.measures.MetricTable;

@@ -5,7 +5,7 @@ import grapevine.base.Quoted;
 import grapevine.base.stored.Persistent;
 import grapevine.core.History;
 import grapevine.core.Measurement;
-import grapevine.core.NotFinite;
+import grapevine.core.arrays.NotFinite;
 import grapevine.core.evaluation.TestSample;
 import grapevine.lab.report.Platform;
 import grapevine.lab.report.Tolerance;

@@ -11,7 +11,7 @@ import grapevine.base.stored.Added;
 import grapevine.base.stored.Persistent;
 import grapevine.core.History;
 import grapevine.core.Measurement;
-import grapevine.core.NotFinite;
+import grapevine.core.arrays.NotFinite;
 import grapevine.data.io.FileLocks;
 import grapevine.lab.formats.Corrections;
 import grapevine.lab.keys.StoredKey;

@@ -1,6 +1,6 @@
 package grapevine.lab.tensorboard;
 
-import grapevine.core.NotFinite;
+import grapevine.core.arrays.NotFinite;
 import grapevine.lab.running.Runner;
 import java.nio.file.Path;
 import java.util.Collection;

@@ -5,7 +5,7 @@ package grapevine.machine.rows;
  * That is within three units in the last place, and several times as fast as an engine's power. Denormal numbers count
  * as zero, and those that are not finite give NaN.
  */
-public final class SignedPower {
+final class SignedPower {
     /** With higher exponents, m^e curves too much between two entries. */
     public static final double MOST = 3;
 

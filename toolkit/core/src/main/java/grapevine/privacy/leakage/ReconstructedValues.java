@@ -1,8 +1,8 @@
 package grapevine.privacy.leakage;
 
 import grapevine.charts.Chart;
-import grapevine.charts.TopologyDrawing;
 import grapevine.charts.csv.NumberFormats;
+import grapevine.charts.figure.TopologyDrawing;
 import grapevine.core.text.NumberText;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -91,7 +91,7 @@ public final class ReconstructedValues {
         colors.put(UNDETERMINED, "#DCEBF7");
         List<String> results =
                 IntStream.range(0, truth.length).mapToObj(this::result).toList();
-        return TopologyDrawing.of(title(), links, results, colors);
+        return Chart.of(TopologyDrawing.of(title(), links, results, colors));
     }
 
     private String title() {

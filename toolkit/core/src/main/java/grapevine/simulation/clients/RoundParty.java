@@ -14,7 +14,7 @@ import grapevine.core.FrozenWeights;
 import grapevine.core.Inbox;
 import grapevine.core.Learner;
 import grapevine.core.Memory;
-import grapevine.core.NotFinite;
+import grapevine.core.arrays.NotFinite;
 import grapevine.core.arrays.RowBuffers;
 import grapevine.core.networks.TaskNetworks;
 import grapevine.machine.engines.DenormalMode;

@@ -3,7 +3,7 @@ package grapevine.simulation.local;
 import ai.djl.ndarray.NDArray;
 import grapevine.base.Records;
 import grapevine.channel.Channel;
-import grapevine.core.NotFinite;
+import grapevine.core.arrays.NotFinite;
 import grapevine.machine.Finite;
 import grapevine.machine.fusion.SparseRows;
 import grapevine.simulation.plan.Route;

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param references from which the update in each part is measured; empty unless updates are forged
  * @param start the senders' models before the round; empty unless an attack that takes a context was there to need them
  */
-public record KeptMessage(NDList parts, NDList references, Optional<NDArray> start) {
+record KeptMessage(NDList parts, NDList references, Optional<NDArray> start) {
 
     /** Reads the list that {@link #joined} has made under a plan. */
     public static KeptMessage of(NDList kept, RunPlan plan) {

@@ -10,7 +10,7 @@ import grapevine.checkpoint.Checkpoint;
 import grapevine.checkpoint.RunState;
 import grapevine.checkpoint.parts.SavedNetwork;
 import grapevine.core.Algorithm;
-import grapevine.core.NotFinite;
+import grapevine.core.arrays.NotFinite;
 import grapevine.core.networks.NetworkTask;
 import grapevine.core.traits.Activity;
 import grapevine.core.traits.CommonStart;

@@ -185,7 +185,7 @@ public abstract class RunDetails {
 
     /**
      * The positions, among a client's training examples, of those behind each gradient that it took in the last round; none
-     * unless that round was {@linkplain #logMessages logged}.
+     * unless that round was logged.
      */
     public final List<int[]> batches(int client) {
         requireOpen();

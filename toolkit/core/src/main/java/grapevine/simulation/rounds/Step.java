@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /** One step of the clients that are active in it, all at once: the {@link Round} that an algorithm gets. */
-public final class Step extends LocalStep implements Round, UploadEffects, ServerModel, PhasedRound, RepeatedSteps {
+final class Step extends LocalStep implements Round, UploadEffects, ServerModel, PhasedRound, RepeatedSteps {
     final Execution<?> execution;
     final Network network;
     private final StepMessages messages;

@@ -12,6 +12,7 @@ import grapevine.core.MessageReference;
 import grapevine.core.Messages;
 import grapevine.core.Messages.Message;
 import grapevine.core.NamedMessage;
+import grapevine.core.traits.Relaying;
 import grapevine.core.traits.ServerModel;
 import grapevine.machine.fusion.Fusion;
 import grapevine.simulation.cost.Overlap;
@@ -46,7 +47,7 @@ import java.util.stream.IntStream;
  * The calls with which an algorithm sends in one step. It checks them, takes out the local layers, and hands the rest to
  * the step's {@link Network}. {@code relativeTo} and {@code named} give views with another declaration.
  */
-public final class StepMessages implements Messages {
+public final class StepMessages implements Messages, Relaying {
     final Step step;
     final MessageSpec spec;
     private final RunPlan plan;
@@ -366,11 +367,6 @@ public final class StepMessages implements Messages {
         MessageRules rules = sending(parts, withoutShares(declared), Merge.INBOX, Optional.empty());
         noteMeanings(parts, declared, MessageMeanings.Use.READ, new NDList());
         return reading.ofInbox(declared, network.received(parts, rules));
-    }
-
-    @Override
-    public List<List<Message>> relay(BiFunction<Integer, Integer, NDList> message) {
-        return relay(message, new MessageKind[0]);
     }
 
     @Override

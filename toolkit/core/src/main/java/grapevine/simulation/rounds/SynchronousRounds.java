@@ -6,7 +6,7 @@ import ai.djl.ndarray.types.DataType;
 import grapevine.base.Records;
 import grapevine.checkpoint.RunState;
 import grapevine.core.Algorithm;
-import grapevine.core.NotFinite;
+import grapevine.core.arrays.NotFinite;
 import grapevine.core.traits.Activity;
 import grapevine.core.traits.SendsNothing;
 import grapevine.machine.Parallel;
@@ -83,6 +83,7 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
     }
 
     /** A round of all clients that are present. */
+    @SuppressWarnings("NullAway.Init") // the steps of the round fill its fields in turn
     private final class Pending implements PendingRound {
         private RoundOutcome outcome;
         private Optional<Cohort> cohort; // the clients whose rows the algorithm gets, unless it gets all

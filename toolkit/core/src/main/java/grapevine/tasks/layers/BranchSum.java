@@ -5,7 +5,7 @@ import grapevine.machine.vector.Matrix;
 import java.util.List;
 
 /** The sum of what several layers make of the same input, as in a residual block. */
-public record BranchSum(List<Layer> branches) implements Layer {
+record BranchSum(List<Layer> branches) implements Layer {
     /** Writes the sum of the first two operands to the third. */
     static final Loop ADD = Loop.of(body -> body.load(0).add(body.load(1)).store(2));
 

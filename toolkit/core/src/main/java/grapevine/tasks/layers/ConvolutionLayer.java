@@ -25,7 +25,7 @@ import java.util.List;
  * @param biases where c begins; -1 for none
  * @param first whether no earlier layer needs derivatives
  */
-public record ConvolutionLayer(Patches patches, int filters, int weights, int biases, boolean first) implements Layer {
+record ConvolutionLayer(Patches patches, int filters, int weights, int biases, boolean first) implements Layer {
     private static final int BLOCK = 1 << 16; // numbers of U at a time, unless one output row has more
     private static final int SHARED = 1 << 21; // numbers of U that may be kept for several models
     private static final int LARGE = 1 << 20; // weights of a dense layer, which then come from main memory

@@ -6,7 +6,7 @@ import grapevine.machine.vector.Products;
 import grapevine.machine.vector.Scalar;
 
 /** The mean of each channel over all pixels. */
-public record GlobalAveragePool(int channels) implements Layer {
+record GlobalAveragePool(int channels) implements Layer {
     private static final Loop SCALE =
             Loop.of(body -> body.load(0).mul(Scalar.argument(0)).store(0));
 

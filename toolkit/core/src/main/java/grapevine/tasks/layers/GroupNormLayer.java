@@ -24,7 +24,7 @@ import grapevine.machine.vector.Scalar;
  *
  * @param gamma where it begins in the model, and likewise beta
  */
-public record GroupNormLayer(int channels, int groups, float epsilon, int gamma, int beta) implements Layer {
+record GroupNormLayer(int channels, int groups, float epsilon, int gamma, int beta) implements Layer {
     private static final int X = 0, MEAN = 1, R = 2; // places of operands
     private static final Scalar GAMMA = Scalar.argument(0), BETA = Scalar.argument(1);
 

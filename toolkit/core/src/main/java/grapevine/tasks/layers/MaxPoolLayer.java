@@ -12,7 +12,7 @@ import grapevine.machine.vector.Matrix;
  *
  * @param patches squares side by side, without padding, and with more than one pixel each
  */
-public record MaxPoolLayer(Patches patches) implements Layer {
+record MaxPoolLayer(Patches patches) implements Layer {
     private static final Loop MAXIMUM =
             Loop.of(body -> body.load(0).max(body.load(1)).store(2));
 

@@ -20,6 +20,7 @@ import grapevine.channel.TopK;
 import grapevine.consensus.CoordinateMedian;
 import grapevine.core.Algorithm;
 import grapevine.core.Round;
+import grapevine.core.traits.Relaying;
 import grapevine.data.Digits;
 import grapevine.graph.ColumnStochasticWeights;
 import grapevine.graph.Topology;
@@ -223,7 +224,7 @@ class LookInsideTest {
         @Override
         public State step(State state, Round round) {
             NDArray zero = state.models().get("0:1").zerosLike();
-            round.messages().relay((from, to) -> new NDList(zero.add(10 * from + to)));
+            Relaying.relay(round.messages(), (from, to) -> new NDList(zero.add(10 * from + to)));
             return new State(state.models().add(drifts ? CALLS.incrementAndGet() : 0));
         }
     }

@@ -10,6 +10,7 @@ import grapevine.core.Messages;
 import grapevine.core.Messages.Message;
 import grapevine.core.NamedMessage;
 import grapevine.core.Round;
+import grapevine.core.traits.Relaying;
 import grapevine.simulation.plain.Script.Call;
 import grapevine.simulation.plain.Script.Trait;
 import java.util.ArrayList;
@@ -127,7 +128,7 @@ public record ScriptedAlgorithm(Script script, boolean asynchronous, boolean sep
                 case SEND -> arrivals(named(call).send(parts));
                 case CHOSEN -> arrivals(named(call).send(chosen, parts));
                 case PULL -> arrivals(named(call).pull(chosen, parts));
-                case RELAY -> arrivals(messages(call).relay(parts, kinds(call)));
+                case RELAY -> arrivals(Relaying.relay(messages(call), parts, kinds(call)));
                 case FROM_SERVER -> arrivals(named(call).fromServer(i -> parts.apply(SERVER, i)));
                 case TO_SERVER ->
                     named(call).toServer(i -> parts.apply(i, SERVER)).stream()

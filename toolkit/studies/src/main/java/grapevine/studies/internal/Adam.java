@@ -1,6 +1,6 @@
 package grapevine.studies.internal;
 
-import grapevine.core.NotFinite;
+import grapevine.core.arrays.NotFinite;
 
 /**
  * Adam for weights that stand in one array.

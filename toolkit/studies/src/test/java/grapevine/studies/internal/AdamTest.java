@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import grapevine.core.NotFinite;
+import grapevine.core.arrays.NotFinite;
 import org.junit.jupiter.api.Test;
 
 class AdamTest {

@@ -1,7 +1,7 @@
 package grapevine.peers.internal.run;
 
 import grapevine.PeerSetups;
-import grapevine.core.NotFinite;
+import grapevine.core.arrays.NotFinite;
 import grapevine.lab.peers.PeerSetup;
 import grapevine.peers.internal.wire.Contact;
 import grapevine.peers.internal.wire.CurveTransport;

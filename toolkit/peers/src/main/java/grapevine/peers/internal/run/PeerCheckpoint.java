@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** The checkpoint of a peer: a saved run that has a header of its own instead of an experiment. */
-public record PeerCheckpoint(Checkpoint run, PeerLoop.Owner header) {
+record PeerCheckpoint(Checkpoint run, PeerLoop.Owner header) {
     private static final Gson GSON = new Gson();
 
     /** Empty unless this client has begun a round of the plan, so until then its data may change. */

@@ -17,7 +17,7 @@ import java.util.Optional;
  *   for each part: type (1), width (4), its numbers
  * </pre>
  */
-public final class Packet {
+final class Packet {
     /** The bytes before the parts, and before each part's numbers. */
     public static final int HEAD = 22, PART_HEAD = 5;
 

@@ -1,6 +1,6 @@
 package grapevine.studies.internal.gbrl;
 
-import grapevine.core.NotFinite;
+import grapevine.core.arrays.NotFinite;
 import grapevine.studies.Environment;
 import grapevine.studies.Environment.Step;
 import it.unimi.dsi.fastutil.ints.IntArrays;

@@ -6,7 +6,7 @@ import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Block;
 import grapevine.core.Batch;
 import grapevine.core.Engines;
-import grapevine.core.NotFinite;
+import grapevine.core.arrays.NotFinite;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
 import grapevine.studies.KnexaFederation;

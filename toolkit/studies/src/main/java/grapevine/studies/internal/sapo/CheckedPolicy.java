@@ -2,7 +2,7 @@ package grapevine.studies.internal.sapo;
 
 import static grapevine.base.Records.require;
 
-import grapevine.core.NotFinite;
+import grapevine.core.arrays.NotFinite;
 import grapevine.studies.TextPolicy;
 import java.util.List;
 import java.util.Objects;

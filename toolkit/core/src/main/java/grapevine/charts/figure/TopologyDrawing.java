@@ -1,14 +1,6 @@
-package grapevine.charts;
+package grapevine.charts.figure;
 
 import grapevine.base.Quoted;
-import grapevine.charts.figure.Css;
-import grapevine.charts.figure.FigureBuilder;
-import grapevine.charts.figure.GraphLayout;
-import grapevine.charts.figure.Quantity;
-import grapevine.charts.figure.Range;
-import grapevine.charts.figure.StrictJson;
-import grapevine.charts.figure.Theme;
-import grapevine.charts.figure.Words;
 import grapevine.charts.json.ArrayNode;
 import grapevine.charts.json.ObjectNode;
 import java.awt.Color;
@@ -47,8 +39,8 @@ public final class TopologyDrawing {
      * @param title the title above the drawing
      * @param neighbors the neighbours of each client
      */
-    public static Chart of(String title, List<List<Integer>> neighbors) {
-        return Chart.of(plot(title, neighbors).figure);
+    public static JsonFigure of(String title, List<List<Integer>> neighbors) {
+        return new JsonFigure(plot(title, neighbors).figure);
     }
 
     /**
@@ -59,7 +51,7 @@ public final class TopologyDrawing {
      * @param values a number per client
      * @param what the name and unit of the numbers
      */
-    public static Chart of(String title, List<List<Integer>> neighbors, double[] values, String what) {
+    public static JsonFigure of(String title, List<List<Integer>> neighbors, double[] values, String what) {
         if (values.length != neighbors.size())
             throw new IllegalArgumentException(
                     "a drawing needs one value per client (" + neighbors.size() + "), got " + values.length);
@@ -73,7 +65,7 @@ public final class TopologyDrawing {
         marker.put("cmin", range.low()).put("cmax", range.high());
         clients.put("hovertemplate", "client %{pointNumber}: %{customdata}<extra></extra>");
         FigureBuilder.merge(clients, colors(values, values, range));
-        return Chart.of(plot.figure);
+        return new JsonFigure(plot.figure);
     }
 
     /**
@@ -84,7 +76,7 @@ public final class TopologyDrawing {
      * @param groups the name of each client's group
      * @param colors of the groups, as {@code #rrggbb}, in the order of the legend
      */
-    public static Chart of(
+    public static JsonFigure of(
             String title, List<List<Integer>> neighbors, List<String> groups, Map<String, String> colors) {
         if (groups.size() != neighbors.size() || !colors.keySet().containsAll(groups))
             throw new IllegalArgumentException("a drawing needs one of the groups " + colors.keySet() + " per client ("
@@ -108,7 +100,7 @@ public final class TopologyDrawing {
                         .put("color", color)
                         .put("size", LEGEND_DISC);
         });
-        return Chart.of(plot.figure);
+        return new JsonFigure(plot.figure);
     }
 
     /** The colour of a number on this disc. */
@@ -201,7 +193,7 @@ public final class TopologyDrawing {
      * @param shades the numbers that become colours
      * @param range the numbers of the lightest and the darkest colour
      */
-    static ObjectNode colors(double[] values, double[] shades, Range range) {
+    public static ObjectNode colors(double[] values, double[] shades, Range range) {
         ObjectNode clients = new ObjectNode();
         ArrayNode discs = clients.putObject("marker").putArray("color"),
                 letters = clients.putObject("textfont").putArray("color"),

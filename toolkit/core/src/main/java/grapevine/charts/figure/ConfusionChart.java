@@ -1,9 +1,6 @@
-package grapevine.charts;
+package grapevine.charts.figure;
 
 import grapevine.base.Records;
-import grapevine.charts.figure.AxisNames;
-import grapevine.charts.figure.FigureBuilder;
-import grapevine.charts.figure.Theme;
 import grapevine.charts.json.ObjectNode;
 import java.util.Arrays;
 import java.util.List;
@@ -25,7 +22,7 @@ public final class ConfusionChart {
      * @param classes the names of the classes
      * @throws IllegalArgumentException unless there is a row and a column for each class
      */
-    public static Chart of(String title, int[][] counts, List<String> classes) {
+    public static JsonFigure of(String title, int[][] counts, List<String> classes) {
         Records.require(
                 title != null && counts != null && classes != null,
                 "a confusion matrix needs a title, counts and classes, got null");
@@ -33,22 +30,22 @@ public final class ConfusionChart {
         Records.require(
                 n > 0 && counts.length == n && Arrays.stream(counts).allMatch(row -> row != null && row.length == n),
                 "a confusion matrix needs a row and a column per class, got another shape for " + n + " classes");
-        FigureBuilder plot = HeatMap.plot(
+        FigureBuilder plot = HeatCells.plot(
                 title,
-                new HeatMap.Parameter("true class", classes),
-                new HeatMap.Parameter("predicted class", classes),
+                new HeatCells.Side("true class", classes),
+                new HeatCells.Side("predicted class", classes),
                 34,
                 "share of the row");
         boolean numbers = n <= MOST_WITH_NUMBERS;
         for (int[] row : counts) {
             double total = Math.max(1, Arrays.stream(row).sum());
-            HeatMap.row(plot, Arrays.stream(row).asDoubleStream().toArray(), count -> count / total, numbers);
+            HeatCells.row(plot, Arrays.stream(row).asDoubleStream().toArray(), count -> count / total, numbers);
         }
         ObjectNode cells = (ObjectNode) plot.figure.at("/data/0");
         AxisNames.declare(cells, "xy");
         cells.put("zmin", 0).put("zmax", 1).remove("hoverinfo");
         cells.put("hovertemplate", "%{z:.1%} of %{y} predicted as %{x}<extra></extra>");
         Theme.writeScale(cells.putArray("colorscale"), numbers ? Theme.SHADES : Theme.DEEP_SHADES);
-        return Chart.of(plot.figure);
+        return new JsonFigure(plot.figure);
     }
 }

@@ -1,8 +1,5 @@
-package grapevine.charts;
+package grapevine.charts.figure;
 
-import grapevine.charts.figure.AxisNames;
-import grapevine.charts.figure.FigureBuilder;
-import grapevine.charts.figure.Theme;
 import grapevine.charts.json.ObjectNode;
 import java.util.Arrays;
 import java.util.List;
@@ -19,23 +16,23 @@ public final class LabelsChart {
      * @param counts the number of samples by client and class
      * @param classes the names of the classes
      */
-    public static Chart of(int[][] counts, List<String> classes) {
+    public static JsonFigure of(int[][] counts, List<String> classes) {
         if (counts.length == 0)
             throw new IllegalArgumentException("a chart of labels needs at least one client, got none");
         List<String> clients =
                 IntStream.range(0, counts.length).mapToObj(Integer::toString).toList();
-        FigureBuilder plot = HeatMap.plot(
+        FigureBuilder plot = HeatCells.plot(
                 "samples per client and class",
-                new HeatMap.Parameter("client", clients),
-                new HeatMap.Parameter("class", classes),
+                new HeatCells.Side("client", clients),
+                new HeatCells.Side("class", classes),
                 24,
                 "samples");
-        boolean numbers = counts.length * classes.size() <= HeatMap.CELLS_WITH_NUMBERS;
+        boolean numbers = counts.length * classes.size() <= HeatCells.MOST_WITH_NUMBERS;
         for (int client = 0; client < counts.length; client++) {
             if (counts[client].length != classes.size())
                 throw new IllegalArgumentException("a chart of labels needs one count per class (" + classes.size()
                         + "), got " + counts[client].length + " for client " + client);
-            HeatMap.row(plot, Arrays.stream(counts[client]).asDoubleStream().toArray(), count -> count, numbers);
+            HeatCells.row(plot, Arrays.stream(counts[client]).asDoubleStream().toArray(), count -> count, numbers);
         }
         int most = Arrays.stream(counts).flatMapToInt(Arrays::stream).max().orElse(0);
         ObjectNode cells = (ObjectNode) plot.figure.at("/data/0");
@@ -43,6 +40,6 @@ public final class LabelsChart {
         cells.put("name", "samples").put("zmin", 0).put("zmax", Math.max(1, most));
         cells.put("hovertemplate", "client %{y}, class %{x}: %{z}<extra></extra>");
         Theme.writeScale(cells.putArray("colorscale"), numbers ? Theme.SHADES : Theme.DEEP_SHADES);
-        return Chart.of(plot.figure);
+        return new JsonFigure(plot.figure);
     }
 }

@@ -1,7 +1,6 @@
-package grapevine.charts;
+package grapevine.charts.render;
 
 import grapevine.base.files.XmlLimits;
-import grapevine.charts.render.Png;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

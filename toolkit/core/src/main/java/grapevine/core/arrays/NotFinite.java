@@ -1,4 +1,4 @@
-package grapevine.core;
+package grapevine.core.arrays;
 
 /** Thrown when a client's numbers are no longer finite. The run is kept as it was one round earlier. */
 public final class NotFinite extends IllegalStateException {
