@@ -7,7 +7,7 @@ import grapevine.algorithms.GossipSgd;
 import grapevine.core.Algorithm;
 import grapevine.core.Messages.Message;
 import grapevine.core.Round;
-import grapevine.core.traits.Relaying;
+import grapevine.core.relay.Relaying;
 import java.util.List;
 import java.util.function.BiFunction;
 

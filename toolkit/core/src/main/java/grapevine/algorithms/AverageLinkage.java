@@ -12,7 +12,7 @@ import java.util.List;
  *
  * <pre>{@code new Ocfl().clustering(new AverageLinkage())}</pre>
  */
-record AverageLinkage() implements Clustering {
+public record AverageLinkage() implements Clustering {
     private static final double NOISE_GAP = 0.2; // sampling noise alone opens narrower gaps
 
     @Override

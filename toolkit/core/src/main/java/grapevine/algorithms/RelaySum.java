@@ -11,7 +11,7 @@ import grapevine.core.Local;
 import grapevine.core.MessageKind;
 import grapevine.core.Promise;
 import grapevine.core.Round;
-import grapevine.core.traits.Relaying;
+import grapevine.core.relay.Relaying;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
 import java.util.Set;

@@ -19,7 +19,7 @@ import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.arrays.ClientJobs;
 import grapevine.core.arrays.FloatCopy;
-import grapevine.core.traits.Relaying;
+import grapevine.core.relay.Relaying;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -13,7 +13,7 @@ import grapevine.core.MessageKind;
 import grapevine.core.Messages;
 import grapevine.core.Messages.Message;
 import grapevine.core.Round;
-import grapevine.core.traits.Relaying;
+import grapevine.core.relay.Relaying;
 import grapevine.graph.MixingMatrix;
 import java.util.List;
 

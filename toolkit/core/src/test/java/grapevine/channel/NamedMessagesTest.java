@@ -19,7 +19,7 @@ import grapevine.core.Messages;
 import grapevine.core.Messages.Message;
 import grapevine.core.Promise;
 import grapevine.core.Round;
-import grapevine.core.traits.Relaying;
+import grapevine.core.relay.Relaying;
 import grapevine.fixtures.NotebookCells;
 import grapevine.fixtures.StandardError;
 import grapevine.graph.Topology;

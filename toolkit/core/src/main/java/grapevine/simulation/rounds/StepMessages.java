@@ -12,7 +12,7 @@ import grapevine.core.MessageReference;
 import grapevine.core.Messages;
 import grapevine.core.Messages.Message;
 import grapevine.core.NamedMessage;
-import grapevine.core.traits.Relaying;
+import grapevine.core.relay.Relaying;
 import grapevine.core.traits.ServerModel;
 import grapevine.machine.fusion.Fusion;
 import grapevine.simulation.cost.Overlap;

@@ -20,7 +20,7 @@ import grapevine.channel.TopK;
 import grapevine.consensus.CoordinateMedian;
 import grapevine.core.Algorithm;
 import grapevine.core.Round;
-import grapevine.core.traits.Relaying;
+import grapevine.core.relay.Relaying;
 import grapevine.data.Digits;
 import grapevine.graph.ColumnStochasticWeights;
 import grapevine.graph.Topology;

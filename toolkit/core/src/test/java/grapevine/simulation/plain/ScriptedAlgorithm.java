@@ -10,7 +10,7 @@ import grapevine.core.Messages;
 import grapevine.core.Messages.Message;
 import grapevine.core.NamedMessage;
 import grapevine.core.Round;
-import grapevine.core.traits.Relaying;
+import grapevine.core.relay.Relaying;
 import grapevine.simulation.plain.Script.Call;
 import grapevine.simulation.plain.Script.Trait;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package grapevine.core.traits;
+package grapevine.core.relay;
 
 import ai.djl.ndarray.NDList;
 import grapevine.core.MessageKind;
