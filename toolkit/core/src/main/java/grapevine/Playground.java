@@ -2,7 +2,7 @@ package grapevine;
 
 import static grapevine.base.Records.require;
 
-import grapevine.base.UserNotes;
+import grapevine.base.Notice;
 import grapevine.base.files.FileNames;
 import grapevine.charts.Chart;
 import grapevine.charts.Drawable;
@@ -91,7 +91,7 @@ public final class Playground implements AutoCloseable, Drawable {
         if (session.failure().isPresent())
             throw new IllegalArgumentException(
                     session.message(), session.failure().get());
-        session.message().lines().forEach(UserNotes::print);
+        session.message().lines().forEach(Notice.PLAYGROUND::print);
         return this;
     }
 

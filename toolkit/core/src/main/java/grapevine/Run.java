@@ -1,7 +1,7 @@
 package grapevine;
 
 import grapevine.base.Facade;
-import grapevine.base.UserNotes;
+import grapevine.base.Notice;
 import grapevine.base.files.FileNames;
 import grapevine.charts.Chart;
 import grapevine.charts.Curves;
@@ -10,8 +10,8 @@ import grapevine.charts.Pictures;
 import grapevine.charts.Tables;
 import grapevine.core.History;
 import grapevine.core.Metric;
-import grapevine.core.NotFinite;
 import grapevine.core.StoppingRule;
+import grapevine.core.arrays.NotFinite;
 import grapevine.core.measures.MetricTable;
 import grapevine.inference.TrainedModel;
 import grapevine.lab.cards.RoundCard;
@@ -172,8 +172,8 @@ public final class Run extends Facade<LiveRun> implements AutoCloseable, Drawabl
     public Run fork(UnaryOperator<Experiment> change) {
         return of(inside().fork(
                         Experiment.ofSettings(Arguments.required("fork", change)),
-                        UserNotes::print,
-                        System.err::println));
+                        Notice.OPTION_EFFECT::print,
+                        Notice.OPTIONS::print));
     }
 
     /**

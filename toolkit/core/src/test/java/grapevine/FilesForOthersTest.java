@@ -11,7 +11,7 @@ import grapevine.base.NoiseSecret;
 import grapevine.channel.AvailabilityTrace;
 import grapevine.channel.LinkMatrix;
 import grapevine.charts.Chart;
-import grapevine.charts.PictureText;
+import grapevine.charts.render.PictureText;
 import grapevine.data.Csv;
 import grapevine.data.ImageFolder;
 import grapevine.data.TableSource;
@@ -246,7 +246,17 @@ class FilesForOthersTest {
     }
 
     @Test
-    void aFigureRepeatsAForkWithOtherNoise() {
+void aRenamedCurveKeepsNothingOfItsFirstName() throws IOException {
+Experiment one = experiment("table");
+Chart chart = Experiment.compare(one, one.data(table().leaveOut("qzxPay"))).run(1).chart().names("a", "b");
+
+for (String ending : List.of("json", "html")) chart.save(out.resolve("named." + ending));
+
+assertEquals(List.of(), found(PLANTED));
+}
+
+@Test
+void aFigureRepeatsAForkWithOtherNoise() {
         Run run = experiment("rows private")
                 .run(2)
                 .fork(e -> e.trainWith(new DpSgd(1, 30)))

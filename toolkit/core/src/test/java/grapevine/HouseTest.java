@@ -374,7 +374,7 @@ class HouseTest {
                         "de.rototor.pdfbox..",
                         "org.w3c.dom..",
                         "org.jgrapht..",
-                        "com.fasterxml.jackson..",
+                        "com.google.gson..",
                         "org.apache.commons.csv..",
                         "org.dflib.jjava..")
                 .check(HOUSE);

@@ -8,6 +8,7 @@ import ai.djl.ndarray.index.NDIndex;
 import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import grapevine.algorithms.internal.LastLayer;
+import grapevine.base.Notice;
 import grapevine.base.stored.Added;
 import grapevine.core.Algorithm;
 import grapevine.core.Layout.Slice;
@@ -103,7 +104,7 @@ public record FedGela(
                 .addAllDim()
                 .addSliceDim(0, X.getShape().get(1) - all.getShape().get(1)));
         if (local.t() == 0 && B.size() == 0)
-            System.err.println("FedGela fixes the last layer, and this model has no other, so nothing is trained;"
+            Notice.UNSUITED_MODEL.print("FedGela fixes the last layer, and this model has no other, so nothing is trained;"
                     + " choose a model with a hidden layer");
         B = local.iterate(B, local.steps(), (body, k) -> {
             NDArray G = local.gradients(joined(body, own), k);

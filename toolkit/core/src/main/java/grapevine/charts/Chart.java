@@ -2,11 +2,10 @@ package grapevine.charts;
 
 import static grapevine.base.Records.require;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.base.Notice;
 import grapevine.base.files.FileNames;
 import grapevine.base.files.StoredPaths;
-import grapevine.charts.figure.ChartNotes;
+import grapevine.charts.figure.EditableChart;
 import grapevine.charts.figure.JsonFigure;
 import grapevine.charts.figure.MissingSeeds;
 import grapevine.charts.figure.NamedCurve;
@@ -14,6 +13,8 @@ import grapevine.charts.figure.PlotlyText;
 import grapevine.charts.figure.StrictJson;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.figure.Words;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import grapevine.charts.render.Grid;
 import grapevine.charts.render.Labels;
 import grapevine.charts.render.MissingGlyphs;
@@ -36,14 +37,14 @@ import tech.tablesaw.plotly.components.Figure;
  * An immutable chart, live in notebooks and browsers, and a still image elsewhere; both are drawn from the same
  * numbers.
  *
- * <p>{@link Curves}, {@link Trajectories}, {@link Film}, {@link TopologyDrawing} and {@link LabelsChart} make the
+ * <p>{@link Curves}, {@link Trajectories}, {@code Film}, {@code TopologyDrawing} and {@code LabelsChart} make the
  * charts of a run. Any other tablesaw figure becomes a chart by {@link #of(Figure)}:
  *
  * <pre>{@code
  * Chart.of(new Figure(Layout.builder("mine").build(), ScatterTrace.builder(x, y).build())).save(Path.of("mine.png"));
  * }</pre>
  */
-public final class Chart implements Drawable {
+public final class Chart extends EditableChart<Chart> implements Drawable {
     private final ChartLayout layout;
     private final ObjectNode plot; // before it is laid out; null for a grid or a film
     private final Grid grid; // null for all but a grid
@@ -51,12 +52,6 @@ public final class Chart implements Drawable {
     private final Export export;
     private boolean warned;
     private String base64;
-
-    static {
-        ChartNotes.declare(
-                (chart, change) -> ((Chart) chart).changeEach(figure -> change.accept(figure.withObject("/layout"))),
-                (chart, text) -> ((Chart) chart).defaultTitle(text));
-    }
 
     private Chart(ChartLayout layout, ObjectNode plot, Grid grid, Film film, Export export) {
         this.layout = layout;
@@ -191,7 +186,8 @@ public final class Chart implements Drawable {
     }
 
     /** The same chart under a title that a paper's size leaves to the caption. */
-    Chart defaultTitle(String text) {
+    @Override
+    protected Chart defaultTitle(String text) {
         return title(text, false);
     }
 
@@ -326,7 +322,8 @@ public final class Chart implements Drawable {
         return grid != null ? grid.figures() : List.of(film != null ? film.lines() : plot);
     }
 
-    Chart changeEach(Consumer<ObjectNode> change) {
+    @Override
+    protected Chart changeEach(Consumer<ObjectNode> change) {
         return change(figures -> figures.forEach(change));
     }
 
@@ -385,7 +382,7 @@ public final class Chart implements Drawable {
     }
 
     private synchronized void warnOnce() {
-        if (!warned) export.warnings(layout).forEach(System.err::println);
+        if (!warned) export.warnings(layout).forEach(Notice.FIGURE::print);
         warned = true;
     }
 

@@ -1,7 +1,6 @@
 package grapevine.charts;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.base.Notice;
 import grapevine.base.Quoted;
 import grapevine.charts.figure.Crosses;
 import grapevine.charts.figure.Histograms;
@@ -10,6 +9,8 @@ import grapevine.charts.figure.LogGaps;
 import grapevine.charts.figure.Quantity;
 import grapevine.charts.figure.Range;
 import grapevine.charts.figure.Words;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import grapevine.charts.render.Shapes;
 import grapevine.charts.render.StillAxis;
 import java.util.ArrayList;
@@ -164,7 +165,7 @@ public final class ChartAxis {
         if (range != null
                 && !unit.isEmpty()
                 && range.high() > FAR * Range.around(numbers).high())
-            System.err.println("range(low, high) is in " + unit
+            Notice.FIGURE.print("range(low, high) is in " + unit
                     + ", the unit of this axis, whose numbers are far below " + Quantity.number(range.high()) + ".");
         axis.remove(List.of("dtick", "autorange", LogGaps.WITHOUT_ZERO));
         new Range(ends.low(), ends.high(), now).write(axis);

@@ -2,6 +2,7 @@ package grapevine.charts;
 
 import grapevine.base.FailedChecks;
 import grapevine.base.FailedChecks.Entry;
+import grapevine.base.Notice;
 import java.lang.reflect.Field;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -58,10 +59,10 @@ final class CheckReport {
     private void send(List<Entry> failed) {
         List<Entry> unseen = failed.stream().filter(check -> !check.shown()).toList();
         for (Entry check : unseen.subList(0, Math.min(MOST_SHOWN, unseen.size()))) {
-            System.err.println("A check failed" + where(check.frames()) + ". " + check.text());
+            Notice.FAILED_CHECK.print("A check failed" + where(check.frames()) + ". " + check.text());
         }
-        if (unseen.size() > MOST_SHOWN) System.err.println("Further failed checks: " + (unseen.size() - MOST_SHOWN));
-        System.err.flush();
+        if (unseen.size() > MOST_SHOWN) Notice.FAILED_CHECK.print("Further failed checks: " + (unseen.size() - MOST_SHOWN));
+        
         if (failed.isEmpty() || System.getenv("GRAPEVINE_GRADING") == null) return;
         DisplayData data = new DisplayData();
         Map<List<?>, List<Entry>> byOrigin = failed.stream()

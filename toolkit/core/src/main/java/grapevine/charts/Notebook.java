@@ -2,7 +2,7 @@ package grapevine.charts;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
-import grapevine.base.UserNotes;
+import grapevine.base.Notice;
 import grapevine.charts.card.Cards;
 import grapevine.charts.play.PlayHost;
 import grapevine.charts.play.PlayScreen;
@@ -56,7 +56,7 @@ public final class Notebook implements Extension {
         if (!none) register(kernel.getRenderer(), session);
         if (!none) showWhenDiscarded(kernel);
         CheckReport.install(kernel);
-        UserNotes.inNotebookIf(() -> kernel.getIO().display.isAttached());
+        Notice.inNotebookIf(() -> kernel.getIO().display.isAttached());
         if (!(kernel instanceof IntSupplier))
             evaluate(
                     kernel,

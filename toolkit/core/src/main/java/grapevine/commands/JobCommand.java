@@ -3,6 +3,7 @@ package grapevine.commands;
 import static grapevine.base.Records.require;
 
 import grapevine.Cluster;
+import grapevine.base.Notice;
 import grapevine.lab.clusters.JobFile;
 import grapevine.lab.store.RunResult;
 import java.io.IOException;
@@ -18,11 +19,11 @@ public final class JobCommand {
             require(args.length == 2 && args[1].matches("\\d{1,9}"), "job needs FILE N, got " + List.of(args));
             RunResult.Failure failure = JobFile.work(Path.of(args[0]), Integer.parseInt(args[1]), Cluster::answer);
             if (failure != null) {
-                System.err.println("job " + args[1] + " failed: " + failure.text());
+                Notice.COMMAND.print("job " + args[1] + " failed: " + failure.text());
                 System.exit(1);
             }
         } catch (IllegalArgumentException refused) {
-            System.err.println(refused.getMessage());
+            Notice.COMMAND.print(refused.getMessage());
             System.exit(2);
         }
         System.exit(0); // engines leave threads behind

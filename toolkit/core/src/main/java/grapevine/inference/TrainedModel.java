@@ -4,20 +4,17 @@ import static grapevine.base.Records.require;
 
 import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Block;
+import grapevine.base.Facade;
+import grapevine.base.Notice;
 import grapevine.base.files.FileAccess;
 import grapevine.base.files.FileNames;
-import grapevine.charts.card.Cards;
 import grapevine.data.Csv;
 import grapevine.data.Samples;
 import grapevine.data.TableSource;
-import grapevine.data.tables.CellEdits;
-import grapevine.data.tables.CellFormat;
-import grapevine.data.tables.Dialect;
 import grapevine.data.tables.loading.NewRows;
 import grapevine.inference.models.AdapterFolder;
 import grapevine.inference.models.InputEncoding;
 import grapevine.inference.models.InputFiles;
-import grapevine.inference.models.ModelCard;
 import grapevine.inference.models.ModelFile;
 import grapevine.inference.models.OutputEncoding;
 import grapevine.inference.models.Predictor;
@@ -33,7 +30,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.function.Supplier;
@@ -60,12 +56,8 @@ import tech.tablesaw.api.Table;
  * <p>Five named models, trained for 50 rounds on MNIST, gave logits within 1e-6 of PyTorch 2.7.1 for 100 test digits.
  * {@code TrainedModelTest} checks the other direction, with weights and outputs that PyTorch wrote.
  */
-public final class TrainedModel {
+public final class TrainedModel extends Facade<Predictor> {
     private static final String LOAD = "TrainedModel.load(path) needs a saved model";
-
-    static {
-        Cards.declare(TrainedModel.class, model -> ModelCard.of(model.toString(), model.predictor));
-    }
 
     private final Predictor predictor;
     private final InputEncoding input;
@@ -78,6 +70,7 @@ public final class TrainedModel {
     }
 
     private TrainedModel(Predictor predictor, Boolean channelsLast) {
+        super(predictor);
         this.predictor = predictor;
         this.channelsLast = channelsLast;
         this.input = predictor.description().input();
@@ -118,7 +111,7 @@ public final class TrainedModel {
 
     private static TrainedModel read(Path path, Supplier<? extends Block> block) {
         return new TrainedModel(ModelFile.read(LOAD, path, file -> {
-            file.featuresNote().ifPresent(note -> System.err.println(path.getFileName() + ": " + note));
+            file.featuresNote().ifPresent(note -> Notice.CHANGED_INPUT.print(path.getFileName() + ": " + note));
             return Predictor.of(file, block);
         }));
     }
@@ -170,36 +163,14 @@ public final class TrainedModel {
                 file != null && Files.isRegularFile(file.file()),
                 "predict(file) needs a file, got " + (file == null ? null : "none at " + file.file()));
         return predictRows(input.rows("predict(file)")
-                .with(
-                        new CellFormat(file.decimal(), file.dayFirst(), file.missing()),
-                        new CellEdits(file.replace(), file.missingIn(), file.rescale()),
-                        file.asWritten(),
-                        file.dropRows(),
-                        file.fillMissing())
-                .read(
-                        file.file(),
-                        new Dialect(
-                                file.separator(),
-                                file.charset(),
-                                file.header(),
-                                file.skipLines(),
-                                file.columns(),
-                                false,
-                                file.quotes(),
-                                file.sheet())));
+                .with(file.choices())
+                .read(file.file(), file.fileChoices().dialect()));
     }
 
     /** As {@link #predict(Csv)}, for a table in memory: {@code predict(new TableSource(table).asWritten("mass"))}. */
     public Predictions predict(TableSource table) {
         require(table != null, "predict(table) needs a table, got null");
-        return predictRows(input.rows("predict(table)")
-                .with(
-                        new CellFormat(table.decimal(), table.dayFirst(), table.missing()),
-                        new CellEdits(table.replace(), table.missingIn(), table.rescale()),
-                        table.asWritten(),
-                        table.dropRows(),
-                        table.fillMissing())
-                .read(table.table()));
+        return predictRows(input.rows("predict(table)").with(table.choices()).read(table.table()));
     }
 
     private Predictions predictRows(NewRows rows) {
@@ -436,14 +407,6 @@ public final class TrainedModel {
     /** The architecture, its size, its inputs, its outputs and any {@link #epsilon}. */
     @Override
     public String toString() {
-        var description = predictor.description();
-        return String.format(
-                Locale.ROOT,
-                "%s with %,d parameters, from %s to %s%s",
-                description.name(),
-                predictor.size(),
-                input,
-                description.output(),
-                description.privacy() == null ? "" : "; " + description.privacy());
+        return predictor.summary();
     }
 }

@@ -5,6 +5,8 @@ import static grapevine.teaching.Trial.N;
 import grapevine.attacks.ALittleIsEnough;
 import grapevine.attacks.GaussianNoise;
 import grapevine.attacks.SignFlip;
+import grapevine.base.Change;
+import grapevine.base.Component;
 import grapevine.base.Records;
 import grapevine.channel.Availability;
 import grapevine.channel.Channel;
@@ -30,7 +32,9 @@ import grapevine.lab.setup.OwnTask;
 import grapevine.lab.setup.Setup;
 import grapevine.schedules.CosineDecay;
 import grapevine.simulation.Attackers;
+import grapevine.simulation.Observation;
 import grapevine.simulation.Simulation;
+import grapevine.simulation.Training;
 import grapevine.tasks.Classification;
 import grapevine.tasks.Models;
 import grapevine.tasks.NormalisedMlp;
@@ -72,67 +76,66 @@ record Scenario(Setup setup, String calls, boolean data, boolean batchNorm) {
         Availability churn = new Availability().churn(0.3);
         Timing timed = new Timing().compute(new ExponentialTime(1)).link(new ExponentialTime(0.5));
         Attackers flipping = new Attackers(1, new SignFlip());
-        Scenario dropped = with("channel", lossy), learning = new Scenario(setup, calls, true, false);
+        Scenario dropped = with(Setup::channel).to(lossy), learning = new Scenario(setup, calls, true, false);
         Scenario normalised = new Scenario(setup, calls, true, true);
         List<Scenario> all = new ArrayList<>(List.of(this, dropped));
-        all.addAll(each("localSteps", 3));
-        all.addAll(each("schedule", new CosineDecay(10)));
-        all.addAll(each("availability", churn, new Availability().crash(1, 0)));
+        all.addAll(each(Training::localSteps, 3));
+        all.addAll(each(Training::schedule, new CosineDecay(10)));
+        all.addAll(each(Setup::availability, churn, new Availability().crash(1, 0)));
         for (var compression : List.of(
                 new Quantized(4),
                 new Qsgd(8),
                 new RandomK(0.6),
                 new TopK(0.4).feedback(false),
-                new Choco(new Quantized(4), 0.5))) all.add(with("channel", perfect.compress(compression)));
-        all.addAll(each("channel", sparse, sparse.drop(0.4)));
-        all.add(with("channel", sparse).with("availability", churn));
-        all.addAll(each(
-                "attack",
+                new Choco(new Quantized(4), 0.5))) all.add(with(Setup::channel).to(perfect.compress(compression)));
+        all.addAll(each(Setup::channel, sparse, sparse.drop(0.4)));
+        all.add(with(Setup::channel).to(sparse).with(Setup::availability).to(churn));
+        all.addAll(each(Setup::attack,
                 flipping,
                 new Attackers(1, new GaussianNoise()),
                 new Attackers(1, new SignFlip().onUpdates())));
-        all.addAll(dropped.each("attack", new Attackers(2, new ALittleIsEnough())));
-        all.addAll(with("attack", flipping).each("consensus", new CoordinateMedian(), new CentredClipping(0.5)));
-        all.addAll(with("timing", timed).each("channel", perfect, sparse.bandwidth(100)));
-        all.addAll(learning.each("trainWith", List.of(new Momentum(0.5)), List.of(new LocalEpochs(1))));
-        all.addAll(learning.with("channel", lossy)
-                .each("trainWith", List.of(new ClassWeights()), List.of(new LocalLayers(1))));
-        all.addAll(normalised.each("channel", perfect, lossy));
-        all.addAll(learning.each("differentStarts", true));
+        all.addAll(dropped.each(Setup::attack, new Attackers(2, new ALittleIsEnough())));
+        all.addAll(with(Setup::attack).to(flipping).each(Setup::consensus, new CoordinateMedian(), new CentredClipping(0.5)));
+        all.addAll(with(Setup::timing).to(timed).each(Setup::channel, perfect, sparse.bandwidth(100)));
+        all.addAll(learning.each(Training::trainWith, List.of(new Momentum(0.5)), List.of(new LocalEpochs(1))));
+        all.addAll(learning.with(Setup::channel).to(lossy)
+                .each(Training::trainWith, List.of(new ClassWeights()), List.of(new LocalLayers(1))));
+        all.addAll(normalised.each(Setup::channel, perfect, lossy));
+        all.addAll(learning.each(Training::differentStarts, true));
         if (setup.served()) {
-            Scenario sampled = with("topology", Topology.federated(N, 3));
-            all.addAll(sampled.each("channel", perfect, lossy, sparse, perfect.compressAnswers(new TopK(0.4))));
+            Scenario sampled = with(Setup::topology).to(Topology.federated(N, 3));
+            all.addAll(sampled.each(Setup::channel, perfect, lossy, sparse, perfect.compressAnswers(new TopK(0.4))));
             all.addAll(
-                    each("channel", perfect.compressAnswers(new Quantized(4)), sparse.compressAnswers(new TopK(0.4))));
-            Scenario personal = learning.with("trainWith", List.of(new LocalLayers(1)));
-            all.addAll(personal.each("channel", sparse, perfect.compressAnswers(new TopK(0.4))));
-            all.add(personal.with("attack", flipping));
-            all.add(learning.with("topology", Topology.federated(N, 1))
-                    .with("differentStarts", true)
-                    .with("channel", perfect.drop(0.8)));
-            all.addAll(each("timing", timed.deadline(1.5), timed.waitFor(3), timed.buffer(2)));
-            all.add(normalised.with("topology", sampled.setup.topology()));
+                    each(Setup::channel, perfect.compressAnswers(new Quantized(4)), sparse.compressAnswers(new TopK(0.4))));
+            Scenario personal = learning.with(Training::trainWith).to(List.of(new LocalLayers(1)));
+            all.addAll(personal.each(Setup::channel, sparse, perfect.compressAnswers(new TopK(0.4))));
+            all.add(personal.with(Setup::attack).to(flipping));
+            all.add(learning.with(Setup::topology).to(Topology.federated(N, 1))
+                    .with(Training::differentStarts).to(true)
+                    .with(Setup::channel).to(perfect.drop(0.8)));
+            all.addAll(each(Setup::timing, timed.deadline(1.5), timed.waitFor(3), timed.buffer(2)));
+            all.add(normalised.with(Setup::topology).to(sampled.setup.topology()));
         } else {
             Availability split = new Availability().split(0, 100, 0, 1, 2, 3);
-            all.addAll(each(
-                    "channel",
+            all.addAll(each(Setup::channel,
                     perfect.staleness(2),
                     perfect.delay(2),
                     perfect.reorder(0.4),
                     perfect.duplicate(0.4),
                     perfect.flipBits(0.2).checksums(true),
                     sparse.staleness(1)));
-            all.addAll(with("graphs", new RandomEdges(0.5)).each("channel", perfect, sparse));
-            all.addAll(List.of(with("availability", split), normalised.with("availability", split)));
-            all.addAll(with("timing", new Timing().clocks(Clocks.clients(1))).each("channel", perfect, sparse));
-            all.addAll(with("timing", timed.clocks(Clocks.clients(1))).each("channel", lossy, sparse.bandwidth(100)));
-            all.addAll(each("timing", new Timing().clocks(Clocks.edges(1).computing(1))));
+            all.addAll(with(Setup::graphs).to(new RandomEdges(0.5)).each(Setup::channel, perfect, sparse));
+            all.addAll(List.of(with(Setup::availability).to(split), normalised.with(Setup::availability).to(split)));
+            all.addAll(with(Setup::timing).to(new Timing().clocks(Clocks.clients(1))).each(Setup::channel, perfect, sparse));
+            all.addAll(with(Setup::timing).to(timed.clocks(Clocks.clients(1))).each(Setup::channel, lossy, sparse.bandwidth(100)));
+            all.addAll(each(Setup::timing, new Timing().clocks(Clocks.edges(1).computing(1))));
         }
         return all;
     }
 
-    private Scenario with(String option, Object value) {
-        return new Scenario(setup.with(option, value), calls + call(option, value), data, batchNorm);
+    private <G extends Record, T> Change<Scenario, T> with(Component<G, T> setting) {
+String option = Component.name(setting);
+return value -> new Scenario(setup.with(option, value), calls + call(option, value), data, batchNorm);
     }
 
     private String call(String option, Object value) {
@@ -155,8 +158,10 @@ record Scenario(Setup setup, String calls, boolean data, boolean batchNorm) {
                 && setup.topology().participants() == (trial.network() == Trial.Network.SERVER ? N : 0);
     }
 
-    private List<Scenario> each(String option, Object... values) {
-        return Stream.of(values).map(value -> with(option, value)).toList();
+    @SafeVarargs
+@SuppressWarnings("varargs") // the array is only read
+private <G extends Record, T> List<Scenario> each(Component<G, T> setting, T... values) {
+return Stream.of(values).map(with(setting)::to).toList();
     }
 
     /** More for pairwise exchanges, since a round is then a single one. */
@@ -187,10 +192,10 @@ record Scenario(Setup setup, String calls, boolean data, boolean batchNorm) {
 
     /** A run before its first round. It leaves the task open. */
     Simulation<?> start(Algorithm<?> algorithm, Task task) {
-        Setup whole = setup.with("learning", new OwnTask(task))
-                .with("algorithm", algorithm)
-                .with("evaluateEvery", 1000);
-        return Lineage.NONE.start(whole.with("batch", data ? DigitsTask.BATCH : 1), null, true);
+        Setup whole = setup.with(Setup::learning).to(new OwnTask(task))
+                .with(Setup::algorithm).to(algorithm)
+                .with(Observation::evaluateEvery).to(1000);
+        return Lineage.NONE.start(whole.with(Training::batch).to(data ? DigitsTask.BATCH : 1), null, true);
     }
 
     /** The calls that choose the options. */

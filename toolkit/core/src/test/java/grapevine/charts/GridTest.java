@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.charts.json.JsonNode;
 import grapevine.fixtures.PrintedChart;
 import grapevine.fixtures.SampleHistories;
 import java.nio.file.Files;
@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,7 +46,7 @@ class GridTest {
     }
 
     private static List<String> legend(Chart chart) {
-        return StreamSupport.stream(chart.figure().path("data").spliterator(), false)
+        return chart.figure().path("data").stream()
                 .filter(trace -> trace.path("showlegend").asBoolean(true))
                 .map(trace -> trace.path("name").asText())
                 .toList();
@@ -147,7 +146,7 @@ class GridTest {
 
     @Test
     void aFilmTakesTitlesAxesAndStyles() {
-        Chart film = Film.of(SampleHistories.accuracy(), "accuracy", List.of(List.of(1), List.of(0)))
+        Chart film = Trajectories.film(SampleHistories.accuracy(), "accuracy", List.of(List.of(1), List.of(0)))
                 .title("two clients")
                 .y(y -> y.title("score").range(0, 2))
                 .style(Style.SERIF);
@@ -173,7 +172,7 @@ class GridTest {
     @Test
     void whatHasNoSinglePlotIsRefused() {
         Chart row = Chart.row(ROUNDS, MESSAGES);
-        Chart film = Film.of(SampleHistories.accuracy(), "accuracy", List.of(List.of(1), List.of(0)));
+        Chart film = Trajectories.film(SampleHistories.accuracy(), "accuracy", List.of(List.of(1), List.of(0)));
         refused("row(charts) needs at least one chart, got none; Chart.row(a, b)", Chart::row);
         refused(
                 "grid(columns, charts) needs at least 1 column, got 0; Chart.grid(2, a, b, c, d) has two",

@@ -3,9 +3,11 @@ package grapevine.charts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import grapevine.charts.figure.LabelsChart;
+import grapevine.charts.figure.TopologyDrawing;
+import grapevine.charts.json.JsonNode;
 import grapevine.core.History;
+import grapevine.fixtures.ChartJson;
 import grapevine.fixtures.SampleHistories;
 import java.util.List;
 import java.util.Map;
@@ -33,13 +35,13 @@ class NamesTest {
                 Curves.of(Map.of(name, history), name, "rounds"),
                 Chart.row(Curves.of(runs, name, "rounds").legend(Legend.BELOW)),
                 Trajectories.of(history, name, 2),
-                Film.of(history, name, PAIR),
+                Trajectories.film(history, name, PAIR),
                 Scores.of(List.of(name, "other"), Map.of(name, runs), name, Band.RANGE),
                 HeatMap.of(names, names, new double[][] {{1}}, name, runs.values()),
                 Ranks.of(name, name, List.of(name), List.of(name), runs),
-                LabelsChart.of(new int[][] {{1}}, List.of(name)),
+                Chart.of(LabelsChart.of(new int[][] {{1}}, List.of(name))),
                 Reliability.of(name, new int[] {1, 2}, x, x),
-                TopologyDrawing.of(name, PAIR, x, name),
+                Chart.of(TopologyDrawing.of(name, PAIR, x, name)),
                 Chart.of(new Figure(
                         Layout.builder(name).build(),
                         ScatterTrace.builder(x, x).name(name).build())));
@@ -47,12 +49,12 @@ class NamesTest {
 
     private static Set<String> keys(String name) throws JsonProcessingException {
         Set<String> keys = new TreeSet<>();
-        for (Chart chart : charts(name)) collect(new ObjectMapper().readTree(chart.json()), keys);
+        for (Chart chart : charts(name)) collect(ChartJson.parse(chart.json()), keys);
         return keys;
     }
 
     private static void collect(JsonNode node, Set<String> keys) {
-        node.fieldNames().forEachRemaining(keys::add);
+        node.properties().forEach(part -> keys.add(part.getKey()));
         node.forEach(child -> collect(child, keys));
     }
 

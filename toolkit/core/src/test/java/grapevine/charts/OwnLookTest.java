@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.charts.figure.LabelsChart;
 import grapevine.charts.figure.Look;
+import grapevine.charts.figure.TopologyDrawing;
+import grapevine.charts.json.JsonNode;
 import grapevine.fixtures.PrintedChart;
 import grapevine.fixtures.SampleHistories;
 import java.awt.geom.Rectangle2D;
@@ -101,8 +103,8 @@ class OwnLookTest {
         assertEquals("log", log.figure().at("/layout/yaxis/type").asText());
         double air = (0.04 + 0.015 * 1.08) * Math.log10(0.9 / 0.1); // 4 %, and then 1.5 % for whole dots
         JsonNode range = log.figure().at("/layout/yaxis/range");
-        assertEquals(Math.log10(0.1) - air, range.get(0).asDouble(), 1e-12);
-        assertEquals(Math.log10(0.9) + air, range.get(1).asDouble(), 1e-12);
+        assertEquals(Math.log10(0.1) - air, range.path(0).asDouble(), 1e-12);
+        assertEquals(Math.log10(0.9) + air, range.path(1).asDouble(), 1e-12);
         assertEquals("linear", linear.figure().at("/layout/yaxis/type").asText());
         assertFalse(linear.figure().at("/layout/yaxis").has("dtick"));
     }
@@ -136,11 +138,11 @@ class OwnLookTest {
         refused(
                 "range(low, high) needs numbers above 0 on a logarithmic axis, got 0.0 and 1.0; linear() shows all numbers",
                 () -> CHART.y(y -> y.range(0, 1).log()));
-        Chart labels = LabelsChart.of(new int[][] {{1, 2}}, List.of("a", "b"));
+        Chart labels = Chart.of(LabelsChart.of(new int[][] {{1, 2}}, List.of("a", "b")));
         refused(
                 "x(change) needs an axis of numbers for a range or a scale, got one of names: a, b",
                 () -> labels.x(x -> x.log()));
-        Chart graph = TopologyDrawing.of("two", List.of(List.of(1), List.of(0)));
+        Chart graph = Chart.of(TopologyDrawing.of("two", List.of(List.of(1), List.of(0))));
         refused("x(change) needs a chart with axes, got \"two\" without", () -> graph.x(x -> x.title("a")));
         refused("log() needs numbers above 0, got none; linear() shows all numbers", () -> SampleHistories.chart(
                         SampleHistories.of("loss", new double[] {0}))
@@ -155,7 +157,7 @@ class OwnLookTest {
     void coloursByNameChangeOnlyTheseCurvesAndOneMustBeThere() {
         JsonNode data =
                 CHART.colors(Map.of("second", "red", "third", "blue")).figure().path("data");
-        assertEquals(CHART.figure().at("/data/1"), data.get(1));
+        assertEquals(CHART.figure().at("/data/1"), data.path(1));
         assertEquals("#FF0000", data.at("/3/line/color").asText());
         assertEquals("rgba(255,0,0,0.16)", data.at("/2/fillcolor").asText());
         refused(

@@ -3,7 +3,7 @@ package grapevine.data;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import grapevine.base.UserNotes;
+import grapevine.base.Notice;
 import grapevine.fixtures.StandardError;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -16,13 +16,16 @@ class NotesTest {
         PrintStream before = System.out;
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         System.setOut(new PrintStream(out, true, UTF_8));
-        UserNotes.inNotebookIf(() -> inNotebook);
+        Notice.inNotebookIf(() -> inNotebook);
         try {
             List<String> err = StandardError.linesOf(
-                    () -> List.of("a.csv: split", "a.csv: warning: an id").forEach(UserNotes::print));
+                    () -> {
+Notice.PROGRESS.print("a.csv: split");
+Notice.OPTIONS.print("a.csv: warning: an id");
+});
             return List.of(out.toString(UTF_8).lines().toList(), err);
         } finally {
-            UserNotes.inNotebookIf(() -> false);
+            Notice.inNotebookIf(() -> false);
             System.setOut(before);
         }
     }

@@ -3,8 +3,8 @@ package grapevine.peers;
 import static grapevine.base.Records.require;
 
 import grapevine.Experiment;
-import grapevine.base.Records;
-import grapevine.base.UserNotes;
+import grapevine.base.Change;
+import grapevine.base.Notice;
 import grapevine.base.files.HeldFiles;
 import grapevine.channel.files.ClientOrder;
 import grapevine.inference.TrainedModel;
@@ -174,15 +174,16 @@ public final class PeerPlan {
             boolean ownData = model.isPresent() && portable.sizes().isEmpty();
             List<Site> sized = sized(portable.sizes(), ownData);
             requireLinks(plan);
-            Terms terms = Records.with(Terms.rehearsed(setup, plan, rounds, timeout), "allRequired", allRequired);
+            Terms terms = Change.of(Terms.rehearsed(setup, plan, rounds, timeout), Terms::allRequired)
+                    .to(allRequired);
             var contents = new PlanFile.Contents(
                     terms, sized, ownData, portable.ownCode(), portable.settings(), portable.call());
             String fingerprint =
                     PlanFile.write(path, contents, model.isPresent() ? bytes(model.get()) : null, portable.code());
-            UserNotes.print(path.getFileName() + " has the fingerprint " + fingerprint + "."
+            Notice.PEER.print(path.getFileName() + " has the fingerprint " + fingerprint + "."
                     + (portable.code() == null ? "" : " It holds code, which each site has to accept."));
-            SitePreview.sample(setup, ownData).forEach(UserNotes.stream()::println);
-            setup.rareWords().forEach(words -> System.err.println("warning: " + words));
+            SitePreview.sample(setup, ownData).forEach(Notice.PEER::print);
+            setup.rareWords().forEach(words -> Notice.PEER_SETTING.print("warning: " + words));
             return path;
         } catch (IOException e) {
             throw new UncheckedIOException("save(path) needs a place that can be written, got " + path + ": " + e, e);
@@ -213,7 +214,7 @@ public final class PeerPlan {
         return IntStream.range(0, sites.size())
                 .mapToObj(i -> sites.get(i).examples() > 0 || shares.isEmpty()
                         ? sites.get(i)
-                        : Records.with(sites.get(i), "examples", shares.get(i)))
+                        : Change.of(sites.get(i), Site::examples).to(shares.get(i)))
                 .toList();
     }
 

@@ -3,6 +3,7 @@ package grapevine.peers;
 import static grapevine.base.Records.require;
 
 import grapevine.Run;
+import grapevine.base.Notice;
 import grapevine.charts.Chart;
 import grapevine.charts.Curves;
 import grapevine.charts.Drawable;
@@ -74,7 +75,7 @@ public final class PeerRun implements Drawable {
         try {
             PeerRun run = new PeerRun(title, ending.get());
             live.finish(run.history.last().round(), note(TestSample.finalScores(run.history)), run::chart);
-            if (!run.ending.shortfalls.isEmpty()) System.err.println("warning: " + run.shortfalls());
+            if (!run.ending.shortfalls.isEmpty()) Notice.PEER_FAULT.print("warning: " + run.shortfalls());
             return run;
         } finally {
             if (interrupted) Thread.currentThread().interrupt();

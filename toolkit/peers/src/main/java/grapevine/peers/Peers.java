@@ -3,6 +3,7 @@ package grapevine.peers;
 import static grapevine.base.Records.require;
 
 import grapevine.Experiment;
+import grapevine.base.Notice;
 import grapevine.charts.Live;
 import grapevine.core.GradientPrivacy;
 import grapevine.core.evaluation.TestSample;
@@ -79,7 +80,7 @@ public final class Peers {
         try (PeerSimulation measured = PeerSimulation.of(plan, setup.start(), null)) {
             Terms terms = Terms.rehearsed(setup, plan, rounds, timeout);
             List<String> notCovered = setup.privacyWarnings();
-            notCovered.forEach(warning -> System.err.println("warning: " + warning));
+            notCovered.forEach(warning -> Notice.WEAK_PRIVACY.print("warning: " + warning));
             Simulation<?> loop = measured.simulation();
             Observer observer = new Observer(plan, terms, measured);
             String title = plan.task().clients() + " peers";

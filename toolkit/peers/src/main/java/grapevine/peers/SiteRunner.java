@@ -1,6 +1,6 @@
 package grapevine.peers;
 
-import grapevine.base.UserNotes;
+import grapevine.base.Notice;
 import grapevine.charts.Live;
 import grapevine.inference.TrainedModel;
 import grapevine.lab.peers.PeerSetup;
@@ -68,13 +68,13 @@ final class SiteRunner {
     private void announce(SitePreview preview) {
         int round = peer.simulation().round();
         Path checkpoint = local.files().checkpoint();
-        if (local.hasData()) UserNotes.print(setup.examples());
+        if (local.hasData()) Notice.PEER.print(setup.examples());
         if (round == plan.terms().rounds())
-            UserNotes.print(site.name() + " has finished this plan before, so it trains nothing; the result is that of "
+            Notice.PEER.print(site.name() + " has finished this plan before, so it trains nothing; the result is that of "
                     + checkpoint + ".");
         else {
             boolean listens = site.address() != null;
-            UserNotes.print(local.describe() + "\nIt "
+            Notice.PEER.print(local.describe() + "\nIt "
                     + (listens
                             ? "listens on " + local.choices().host() + ":"
                                     + site.contact().port()
@@ -84,12 +84,12 @@ final class SiteRunner {
             if (listens
                     && local.choices().host().equals(LocalSite.LOOPBACK)
                     && !site.contact().isLoopback())
-                System.err.println(
+                Notice.PEER_SETTING.print(
                         "The plan expects " + site.located() + ", which no other machine reaches"
                                 + " on loopback; unless a tunnel leads here, call listen(\"0.0.0.0\") or add --listen 0.0.0.0.");
         }
-        preview.privacy().forEach(UserNotes::print);
-        preview.warnings().forEach(System.err::println);
+        preview.privacy().forEach(Notice.PEER::print);
+        preview.warnings().forEach(Notice.PEER_SETTING::print);
     }
 
     /** Returns why it has stopped early, unless that was an interrupt. */
@@ -116,7 +116,7 @@ final class SiteRunner {
     private PeerStopped tell(PeerStopped stop) {
         String why = notices.stopped(stop, local.choices().patience());
         if (peer.simulation().round() == 0) throw new IllegalStateException(why, stop);
-        System.err.println(why);
+        Notice.PEER_FAULT.print(why);
         return stop;
     }
 

@@ -3,6 +3,7 @@ package grapevine.pretrained;
 import static grapevine.base.Records.require;
 
 import ai.djl.nn.Block;
+import grapevine.base.Notice;
 import grapevine.base.Quoted;
 import grapevine.base.files.FileNames;
 import grapevine.data.Dataset;
@@ -78,7 +79,7 @@ public record Exported(Path file, String sha256) implements Supplier<Block>, Sou
         });
         Stream.of(model.modeNotice().stream(), model.activationNotice().stream(), model.gradientNotices().stream())
                 .flatMap(notices -> notices)
-                .forEach(notice -> System.err.println(file.getFileName() + ": " + notice + "."));
+                .forEach(notice -> Notice.UNSUITED_MODEL.print(file.getFileName() + ": " + notice + "."));
     }
 
     /** As {@link #Exported(Path)}, by the file's name: {@code new Exported("cnn.pt2")}. */

@@ -2,6 +2,7 @@ package grapevine.pretrained;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.Notice;
 import grapevine.base.Quoted;
 import grapevine.data.io.MissingDownload;
 import grapevine.lab.code.Text;
@@ -132,7 +133,7 @@ public record PretrainedModel(String name, String commit, Path folder, String sh
         }
         String got = files.sha256();
         if (!got.equals(sha256) && files.filesSha256().equals(sha256)) {
-            System.err.println("warning: " + label() + " goes on without the settings of its tokenizer, as in the"
+            Notice.CHANGED_INPUT.print("warning: " + label() + " goes on without the settings of its tokenizer, as in the"
                     + " version that saved it; call " + this + " again to use them");
             return new ModelFiles(files, false);
         }

@@ -1,6 +1,6 @@
 package grapevine.pretrained;
 
-import grapevine.base.UserNotes;
+import grapevine.base.Notice;
 import grapevine.base.stored.Persistent;
 import grapevine.data.Dataset;
 import grapevine.data.Derived;
@@ -59,7 +59,7 @@ record TokenSource(TextSource texts, PretrainedModel model, int context) impleme
             int size = all.test().size(), kept = Math.min(passages, size);
             int tokens = all.test().width() - 1;
             if (kept < size)
-                UserNotes.print(String.format(
+                Notice.APPROXIMATE.print(String.format(
                         Locale.ROOT,
                         "%s: loss and perplexity are measured on %,d of the %,d tokens of the test texts; Lora's testTokens(%3$d) scores all",
                         all.name(),

@@ -1,5 +1,6 @@
 package grapevine.spark;
 
+import grapevine.base.Notice;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -86,7 +87,7 @@ final class NativeJars {
             if (e.getCause() instanceof CancellationException interrupted) throw interrupted;
             String why =
                     e instanceof InvocationTargetException ? " (" + e.getCause().getMessage() + ")" : "";
-            System.err.println("Runs on this engine will fail: the workers need " + local + ", got none" + why
+            Notice.MACHINE.print("Runs on this engine will fail: the workers need " + local + ", got none" + why
                     + "; mvn dependency:get -Dartifact="
                     + String.join(":", jar.group(), jar.name(), jar.version(), "jar", jar.platform()) + " fetches it.");
             return Optional.empty();

@@ -4,6 +4,7 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.index.NDIndex;
+import grapevine.base.Notice;
 import grapevine.core.Layout;
 import grapevine.core.Layout.Slice;
 import grapevine.core.MessageReference;
@@ -48,7 +49,7 @@ public record ExpertLayout(int shared, int each, int first, int experts, int cli
                     + slices.stream().map(Slice::name).toList();
             if ((all - shared) % experts != 0) throw new IllegalArgumentException(needs);
             if (WARNED.add(needs))
-                System.err.println(needs + "; the run goes on, but is not SPES; call model(new Experts(" + experts
+                Notice.UNSUITED_MODEL.print(needs + "; the run goes on, but is not SPES; call model(new Experts(" + experts
                         + ", units, outputs))");
         }
         int each = (all - shared) / experts;

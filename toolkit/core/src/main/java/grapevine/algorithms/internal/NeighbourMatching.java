@@ -4,6 +4,7 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
+import grapevine.base.Notice;
 import grapevine.core.HiddenLayers;
 import grapevine.core.Layout.Slice;
 import grapevine.core.Local;
@@ -36,7 +37,7 @@ public final class NeighbourMatching {
         this.X = X;
         List<Slice> slices = local.layout().slices();
         if (hidden.isEmpty() && slices.size() > 2 && WARNED.add(slices))
-            System.err.println(
+            Notice.UNSUITED_MODEL.print(
                     "Dimat needs a task that describes its hiddenLayers(), got none; the run goes on as if they"
                             + " were dense layers with ReLU");
         dense = hidden.map(HiddenLayers::perceptron).orElse(true);

@@ -1,9 +1,10 @@
 package grapevine.charts.figure;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.base.Records;
+import grapevine.base.Change;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import grapevine.core.History;
+import grapevine.core.Subject;
 import grapevine.core.measures.SeedCount;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,7 +31,8 @@ public final class MissingSeeds {
 
     /** The same measurements with another note. */
     public static History with(History run, String note) {
-        return new History(run.rows(), Records.with(run.subject(), "missingSeeds", note));
+        return new History(
+                run.rows(), Change.of(run.subject(), Subject::missingSeeds).to(note));
     }
 
     /** Stands for an average that is not drawn, and says why. */
@@ -116,7 +118,7 @@ public final class MissingSeeds {
         String rest = withoutNotes(layout);
         Map<String, JsonNode> before = new LinkedHashMap<>();
         notes.properties().forEach(note -> before.put(note.getKey(), note.getValue()));
-        notes.removeAll();
+        notes.retain();
         before.forEach((name, note) -> notes.set(renamed.apply(name), note));
         subtitle(layout, rest);
     }

@@ -1,8 +1,8 @@
 package grapevine.charts.figure;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.charts.json.ArrayNode;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import java.awt.Color;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -103,7 +103,7 @@ public record NamedCurve(String name, List<ObjectNode> traces, List<ObjectNode> 
         Map<String, String> renamed = new HashMap<>();
         for (int i = 0; i < names.length; i++) {
             renamed.putIfAbsent(old.get(i), names[i]);
-            if (!axis) for (ObjectNode trace : curves.get(i).traces) trace.put("name", names[i]);
+            if (!axis) curves.get(i).rename(names[i]);
         }
         for (ObjectNode figure : figures) {
             relabel(figure, name -> renamed.getOrDefault(name, name));
@@ -112,7 +112,14 @@ public record NamedCurve(String name, List<ObjectNode> traces, List<ObjectNode> 
         }
     }
 
-    /** The names that stand at 0, 1, and so on along the axes of dots, bars or boxes. */
+    /** Its traces keep nothing of the old name, which may quote a user's file. */
+private void rename(String other) {
+    for (ObjectNode trace : traces) trace.put("name", other);
+    for (List<ObjectNode> some : List.of(traces, companions))
+        for (ObjectNode trace : some) if (trace.has("legendgroup")) trace.put("legendgroup", other);
+}
+
+/** The names that stand at 0, 1, and so on along the axes of dots, bars or boxes. */
     private static List<String> tickNames(List<ObjectNode> figures) {
         Set<String> names = new LinkedHashSet<>();
         for (ObjectNode figure : figures)
@@ -125,7 +132,7 @@ public record NamedCurve(String name, List<ObjectNode> traces, List<ObjectNode> 
         for (String letter : List.of("x", "y"))
             if (figure.at("/layout/" + letter + "axis/ticktext") instanceof ArrayNode names)
                 for (int i = 0; i < names.size(); i++)
-                    names.set(i, renamed.apply(names.get(i).asText()));
+                    names.set(i, renamed.apply(names.path(i).asText()));
         if (!figure.at("/layout/meta").has(LABELLED)) return;
         for (JsonNode note : figure.at("/layout/annotations"))
             ((ObjectNode) note).put("text", renamed.apply(note.path("text").asText()));

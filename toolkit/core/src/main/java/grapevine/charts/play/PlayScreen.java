@@ -1,6 +1,6 @@
 package grapevine.charts.play;
 
-import grapevine.base.UserNotes;
+import grapevine.base.Notice;
 import java.util.UUID;
 import java.util.function.Supplier;
 
@@ -32,7 +32,7 @@ public abstract class PlayScreen {
     public static PlayScreen open(Object value, Playable playable, Supplier<Playable> twin) {
         PlayHost kernel = host;
         if (kernel == null || !kernel.isAttached()) {
-            UserNotes.print(
+            Notice.PLAYGROUND.print(
                     "A playground has its controls in JupyterLab. Here, step(rounds) and choose(control, option)"
                             + " play it, and save(\"playground.png\") writes its picture.");
             return NONE;

@@ -1,5 +1,6 @@
 package grapevine.charts.render;
 
+import grapevine.base.Notice;
 import grapevine.charts.figure.Panel;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.internal.text.Typeface;
@@ -65,7 +66,7 @@ public final class MissingGlyphs {
                 .mapToObj(c -> String.format(Locale.ROOT, "%s (U+%04X)", Character.toString(c), c))
                 .collect(Collectors.joining(", "));
         String more = missing.length > MAX_LISTED ? " and " + (missing.length - MAX_LISTED) + " more" : "";
-        System.err.println(
+        Notice.FIGURE.print(
                 "The font of this " + format + " lacks the characters " + listed + more + ": " + consequence);
     }
 }

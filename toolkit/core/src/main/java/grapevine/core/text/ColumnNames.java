@@ -1,5 +1,6 @@
 package grapevine.core.text;
 
+import grapevine.base.Notice;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -98,6 +99,6 @@ public final class ColumnNames {
     }
 
     private static void warn(String kind, String name, String why) {
-        if (WARNED.add(kind + " " + name)) System.err.println("Rename the " + kind + " " + name + ": " + why + ".");
+        if (WARNED.add(kind + " " + name)) Notice.NAME_CLASH.print("Rename the " + kind + " " + name + ": " + why + ".");
     }
 }

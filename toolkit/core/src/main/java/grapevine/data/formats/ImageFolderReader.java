@@ -2,7 +2,7 @@ package grapevine.data.formats;
 
 import static grapevine.base.Records.require;
 
-import grapevine.base.UserNotes;
+import grapevine.base.Notice;
 import grapevine.data.images.ImageEncoding;
 import grapevine.data.images.MaskReader;
 import grapevine.data.io.Memory;
@@ -112,7 +112,7 @@ public final class ImageFolderReader {
         long[] told = {System.nanoTime()};
         return done -> {
             if (System.nanoTime() - told[0] <= PROGRESS_NANOS) return;
-            UserNotes.print(name + ": read " + done + " of " + files + " " + noun);
+            Notice.PROGRESS.print(name + ": read " + done + " of " + files + " " + noun);
             told[0] = System.nanoTime();
         };
     }

@@ -1,6 +1,6 @@
 package grapevine.data.io;
 
-import grapevine.base.UserNotes;
+import grapevine.base.Notice;
 import grapevine.base.files.HeldFiles;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -78,7 +78,7 @@ public final class Download {
         for (String address : remote.addresses())
             try {
                 if (announced)
-                    UserNotes.print("Fetching " + remote.name() + " from " + address + "; terms: " + remote.terms());
+                    Notice.DOWNLOAD.print("Fetching " + remote.name() + " from " + address + "; terms: " + remote.terms());
                 fetchWithProgress(address, part, budget);
                 HeldFiles.move(part, target, StandardCopyOption.ATOMIC_MOVE);
                 return;
@@ -104,9 +104,9 @@ public final class Download {
         progress.add(System.nanoTime(), size(part));
         try {
             fetch(address, part, progress);
-            if (announced || progress.isShown()) UserNotes.stream().print(progress.finalLine(size(part)));
+            if (announced || progress.isShown()) Notice.DOWNLOAD.write(progress.finalLine(size(part)));
         } finally {
-            if (progress.isShown()) UserNotes.stream().println();
+            if (progress.isShown()) Notice.DOWNLOAD.print("");
         }
     }
 
@@ -213,7 +213,7 @@ public final class Download {
             } catch (TimeoutException e) {
                 long size = size(part);
                 progress.add(System.nanoTime(), size);
-                UserNotes.stream().append(progress.line()).flush();
+                Notice.DOWNLOAD.write(progress.line());
                 if (tooLarge(part))
                     throw new IOException("more than the " + remote.megabytes() + " MB that it may have");
                 progress.requireWithinBudget((long) remote.megabytes() * MEGABYTE);

@@ -1,6 +1,6 @@
 package grapevine.data.io;
 
-import grapevine.base.UserNotes;
+import grapevine.base.Notice;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.channels.FileChannel;
@@ -53,7 +53,7 @@ public final class FileLocks {
         }
         try (FileChannel process = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             if (!isLockedSoon(process)) {
-                UserNotes.print("Waiting for another process that " + activity);
+                Notice.PROGRESS.print("Waiting for another process that " + activity);
                 process.lock();
             }
             work.run();
@@ -107,7 +107,7 @@ public final class FileLocks {
             if (locked[0] || Thread.currentThread().isInterrupted()) throw e;
             work.run();
             if (UNLOCKED.add(target))
-                System.err.println(
+                Notice.MACHINE.print(
                         file + " was written without a lock (" + e + "); let only one process at a time use it");
         } finally {
             if (interrupted) Thread.currentThread().interrupt();

@@ -1,6 +1,6 @@
 package grapevine.data.io;
 
-import grapevine.base.UserNotes;
+import grapevine.base.Notice;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpHeaders;
@@ -97,7 +97,7 @@ public final class Retries {
         Duration asked = failure instanceof ServerBusy busy ? busy.asked : Duration.ZERO;
         if (attempt >= ATTEMPTS || asked.compareTo(LONGEST) > 0 || Connections.untrusted(failure)) throw failure;
         if (!asked.isZero())
-            UserNotes.print(address.getHost() + " is busy; waiting " + asked.toSeconds() + " s, as it asks");
+            Notice.DOWNLOAD.print(address.getHost() + " is busy; waiting " + asked.toSeconds() + " s, as it asks");
         Thread.sleep(Math.max(asked.toMillis(), first.toMillis() << (attempt - 1)));
     }
 }

@@ -1,5 +1,6 @@
 package grapevine.data.tables;
 
+import grapevine.base.Change;
 import grapevine.base.Quoted;
 import grapevine.base.Records;
 import grapevine.base.stored.Added;
@@ -158,8 +159,8 @@ public record ColumnEncoding(
     public ColumnEncoding sorted() {
         if (words.isEmpty()) return this;
         List<String> sorted = words.stream().sorted(WordColumn.ORDER).toList();
-        return Records.with(
-                Records.with(this, "words", sorted), "fill", (double) sorted.indexOf(words.get((int) fill)));
+        ColumnEncoding reordered = Change.of(this, ColumnEncoding::words).to(sorted);
+return Change.of(reordered, ColumnEncoding::fill).to((double) sorted.indexOf(words.get((int) fill)));
     }
 
     /** Its words, with its name. */

@@ -2,7 +2,7 @@ package grapevine.inference.models;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import grapevine.base.UserNotes;
+import grapevine.base.Notice;
 import grapevine.base.files.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +34,7 @@ public final class AdapterFolder {
         if (Files.isRegularFile(config)) {
             if (Files.size(config) == bytes.length && Arrays.equals(bytes, Files.readAllBytes(config))) return;
             Path kept = Files.copy(config, unused(config), StandardCopyOption.COPY_ATTRIBUTES);
-            UserNotes.print(config + " had other contents; they are kept as " + kept.getFileName());
+            Notice.KEPT_COPY.print(config + " had other contents; they are kept as " + kept.getFileName());
         }
         WholeFile.write(config, beside -> Files.write(beside, bytes));
     }

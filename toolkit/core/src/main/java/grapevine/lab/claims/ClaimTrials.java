@@ -2,6 +2,7 @@ package grapevine.lab.claims;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.Notice;
 import grapevine.base.Quoted;
 import grapevine.core.Subject;
 import grapevine.lab.claims.ClaimScores.Side;
@@ -87,7 +88,7 @@ public final class ClaimTrials implements Trials.Group {
                         .distinct()
                         .count()
                 > 1)
-            System.err.println(
+            Notice.UNFAIR_CLAIM.print(
                     "The contenders have different data; their scores compare only if the test examples are the same.");
         UnusedExamples.print(setups.stream());
         for (ContenderSettings one : contenders.values())
@@ -397,10 +398,10 @@ public final class ClaimTrials implements Trials.Group {
 
     private Side report(ClaimRole role, ContenderSettings contender) {
         Side side = side(role, contender);
-        if (side.diverged() == claim.seeds().size()) System.err.println(contender + " diverged with every seed.");
+        if (side.diverged() == claim.seeds().size()) Notice.FAILED_TRAINING.print(contender + " diverged with every seed.");
         if (claim.unit().equals("bytes"))
             Job.unspent(side.cost(), contender.bytes(), contender.rounds())
-                    .ifPresent(warning -> System.err.println(contender + ": " + warning));
+                    .ifPresent(warning -> Notice.UNFAIR_CLAIM.print(contender + ": " + warning));
         return side;
     }
 
@@ -410,7 +411,7 @@ public final class ClaimTrials implements Trials.Group {
             job(run).scoring()
                     .warning(job(run), known.get(run).result)
                     .ifPresent(warning -> found.put(run.seed(), warning));
-        FailedTraining.summary(contender.toString(), found).ifPresent(System.err::println);
+        FailedTraining.summary(contender.toString(), found).ifPresent(Notice.FAILED_TRAINING::print);
     }
 
     private Side side(ClaimRole role, ContenderSettings contender) {

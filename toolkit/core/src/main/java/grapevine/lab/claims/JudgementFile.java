@@ -2,8 +2,8 @@ package grapevine.lab.claims;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
+import grapevine.base.Notice;
 import grapevine.base.Records;
-import grapevine.base.UserNotes;
 import grapevine.base.files.TextDecoder;
 import grapevine.base.files.WholeFile;
 import grapevine.base.stored.Persistent;
@@ -49,7 +49,7 @@ public final class JudgementFile {
             int revision = RunResult.GSON.fromJson(json, Header.class).revision();
             Corrections.note(revision, file, "run the claim")
                     .filter(note -> !VerifiedResults.lists(file, json))
-                    .ifPresent(UserNotes::print);
+                    .ifPresent(Notice.OLD_FILE::print);
             return new Evidence(data, List.of(), revision);
         } catch (JsonParseException | NumberFormatException | TextDecoder.WrongEncoding e) {
             throw new IllegalArgumentException(damaged + ", which is damaged or something else", e);

@@ -1,5 +1,6 @@
 package grapevine.lab.claims;
 
+import grapevine.base.Notice;
 import grapevine.core.measures.SeedCount;
 import grapevine.core.text.ColumnNames;
 import grapevine.lab.trials.Scoring;
@@ -46,7 +47,7 @@ public final class PilotTable {
                         value.equals(tuning.chosen()) ? "yes" + (missing.isEmpty() ? "" : "; " + missing) : missing);
             });
         });
-        trials.overspent(spent, ClaimTrials.OVERSPEND).ifPresent(System.err::println);
+        trials.overspent(spent, ClaimTrials.OVERSPEND).ifPresent(Notice.UNFAIR_CLAIM::print);
         scores.setPrintFormatter(NumberColumnFormatter.fixedWithGrouping(DECIMALS));
         costs.setPrintFormatter(NumberColumnFormatter.fixedWithGrouping(costs.max() >= 1000 ? 0 : 2));
         Table table = Table.create(claim.statement(), roles, names, values, scores, chosen);

@@ -1,7 +1,7 @@
 package grapevine.lab.clusters;
 
 import com.google.gson.JsonParseException;
-import grapevine.base.UserNotes;
+import grapevine.base.Notice;
 import grapevine.base.files.HeldFiles;
 import grapevine.base.files.WholeFile;
 import grapevine.lab.migration.OldKeys;
@@ -49,7 +49,7 @@ public final class Answers {
     public Optional<String> find(JobParcel job, Supplier<Optional<JobContents>> contents, ReuseCheck.Repeatable run)
             throws IOException {
         if (job.label.obstacle() != null && said.add(job.label.obstacle()))
-            UserNotes.print("Answers in " + folder
+            Notice.REUSE.print("Answers in " + folder
                     + " are found by what is sent, and only their first rounds are checked, since "
                     + job.label.obstacle() + ". Delete that folder after a change.");
         Optional<OldKeys.Found> old = Files.exists(file(job.name())) ? Optional.empty() : oldName(contents);
@@ -102,12 +102,12 @@ public final class Answers {
         }
         if (objection.get().failed() || Files.exists(outdated)) {
             if (said.add("kept"))
-                System.err.println(folder + " holds runs " + objection.get().text()
+                Notice.CHANGED_INPUT.print(folder + " holds runs " + objection.get().text()
                         + ". They are used as the cluster gave them; delete that folder to compute them again.");
             return true;
         }
         HeldFiles.move(file, outdated, StandardCopyOption.REPLACE_EXISTING);
-        if (said.add(objection.get().text())) UserNotes.print(objection.get().note(folder));
+        if (said.add(objection.get().text())) Notice.REUSE.print(objection.get().note(folder));
         return false;
     }
 

@@ -2,6 +2,7 @@ package grapevine.lab.clusters;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.Notice;
 import grapevine.base.files.WholeFile;
 import grapevine.checkpoint.parts.KeptCopies;
 import grapevine.data.io.FileLocks;
@@ -46,7 +47,7 @@ public record JobFile(Path file, OwnFunctions functions) implements Machines {
 
     /** Puts the jobs into the file, and prints how to do them. */
     private void write(List<ByteBuffer> waiting) throws IOException {
-        if (JobFileMerge.isForeign(file)) System.err.println(new KeptCopies(file).keepUnknown());
+        if (JobFileMerge.isForeign(file)) Notice.NOT_SAVED.print(new KeptCopies(file).keepUnknown());
         List<ByteBuffer> all = JobFileMerge.merged(file, waiting);
         byte[] packed = Parcel.pack(all.stream().map(ByteBuffer::array).toArray());
         WholeFile.write(file, beside -> Files.write(beside, packed));

@@ -3,7 +3,7 @@ package grapevine.lab.migration;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import grapevine.base.Change;
-import grapevine.base.UserNotes;
+import grapevine.base.Notice;
 import grapevine.data.ByClient;
 import grapevine.data.Csv;
 import grapevine.data.HeldOut;
@@ -64,7 +64,7 @@ public final class OldData {
                 .findFirst()
                 .orElse(setup);
         if (!found.equals(setup))
-            UserNotes.print(
+            Notice.OLD_FILE.print(
                     "The data are read as they were when this was saved. A new experiment would read them differently.");
         return withAnyOutputs(found);
     }
@@ -134,12 +134,12 @@ public final class OldData {
 
     /** Release 0.3 let quotes enclose cells in every file. */
     private static Source quoted(Source source) {
-        return source instanceof Csv csv && csv.quotes() == null ? csv.quotes(true) : source;
+        return source instanceof Csv csv && csv.fileChoices().quotes() == null ? csv.quotes(true) : source;
     }
 
     /** Up to 0.8.0, one byte that is not UTF-8 made all of a file Windows-1252. */
     private static Source western(Source source) {
-        return source instanceof Csv csv && csv.charset() == null ? csv.charset("windows-1252") : source;
+        return source instanceof Csv csv && csv.fileChoices().charset() == null ? csv.charset("windows-1252") : source;
     }
 
     /** Releases 0.1 and 0.2 read plain CSV, and the labels of LIBSVM files as classes. */
@@ -162,7 +162,7 @@ public final class OldData {
             from.encoder().get().checkOutputs(data);
             return setup;
         } catch (IllegalArgumentException refused) {
-            System.err.println(
+            Notice.CHANGED_INPUT.print(
                     "The experiment opens as it was saved, but its scores are wrong: " + refused.getMessage());
             return setup.with(Setup::learning)
                     .to(Change.of(from, FromData::rules)

@@ -4,7 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import grapevine.base.UserNotes;
+import grapevine.base.Notice;
 import grapevine.data.Source;
 import grapevine.lab.formats.Corrections;
 import java.util.List;
@@ -66,7 +66,7 @@ final class OldSwitches {
         if (!type.getName().startsWith("grapevine.")) return Optional.empty();
         boolean chosen = components.keySet().removeAll(SWITCHES.getOrDefault(type.getSimpleName(), List.of()));
         if (chosen && !Source.class.isAssignableFrom(type))
-            UserNotes.print("The job or plan asks for a rule that has been corrected, and runs under today's rules.");
+            Notice.OLD_FILE.print("The job or plan asks for a rule that has been corrected, and runs under today's rules.");
         return Optional.ofNullable(WRAPPERS.get(type.getSimpleName())).map(components::get);
     }
 

@@ -9,6 +9,7 @@ import com.google.gson.JsonParser;
 import grapevine.base.Change;
 import grapevine.base.Facade;
 import grapevine.base.Facades;
+import grapevine.base.Notice;
 import grapevine.base.Quoted;
 import grapevine.base.Records;
 import grapevine.core.GradientPrivacy;
@@ -23,6 +24,7 @@ import grapevine.data.Poisoning;
 import grapevine.data.Source;
 import grapevine.data.TableSource;
 import grapevine.data.privacy.Protection;
+import grapevine.data.tables.Metadata;
 import grapevine.data.tables.SiteScaling;
 import grapevine.data.tables.TableEncoding;
 import grapevine.data.tables.loading.ReaderRules;
@@ -162,14 +164,15 @@ public final class PeerSetups {
                         from.corruption())
                 .filter(Objects::nonNull)
                 .forEach(
-                        option -> System.err.println(
+                        option -> Notice.PEER_SETTING.print(
                                 Text.of(option)
                                         + " concerns only the plan's sample, since each site trains on its own rows as they are; leave it out."));
     }
 
     private static boolean scalesBySite(Object part) {
-        return (part instanceof Csv csv && csv.scaleBySite())
-                || (part instanceof TableSource table && table.scaleBySite())
+        return (part instanceof Csv csv && csv.choices().columns().scaleBySite())
+                || (part instanceof TableSource table
+                        && table.choices().columns().scaleBySite())
                 || part instanceof SiteScaling;
     }
 
@@ -279,7 +282,7 @@ public final class PeerSetups {
             int n = setup.topology().clients();
             Dataset seen = from.seen(n, setup.streams());
             Dataset all = Change.of(seen, Dataset::metadata)
-                    .to(seen.metadata().with("exposure", RowReach.of(setup).orElse(null)));
+                    .to(seen.metadata().with(Metadata::exposure).to(RowReach.of(setup).orElse(null)));
             List<int[]> shares = from.shares(n, false, setup.streams());
             Dataset own = OwnShare.data(
                     all, all.train(), shares.get(client), all.train().at(shares.get(client)[0]));
@@ -313,7 +316,7 @@ public final class PeerSetups {
         public Portable portable() {
             Setup sent = setup.with(Observation::metric).to(List.of());
             for (Metric metric : setup.observation().metric())
-                System.err.println("The sites take only the usual measurements, and not metric(" + Text.of(metric)
+                Notice.PEER_SETTING.print("The sites take only the usual measurements, and not metric(" + Text.of(metric)
                         + "); leave it out of a plan.");
             List<Integer> sizes = List.of();
             if (setup.learning() instanceof FromData from) {
@@ -419,7 +422,7 @@ public final class PeerSetups {
             Dataset read = site.data();
             if (!splitByPosition) warnOfSize(read.train().size(), planned, promised);
             if (!splitByPosition && test != null && site.testsOnTrainingExamples())
-                System.err.println(
+                Notice.PEER_SETTING.print(
                         "The training file " + table.getFileName() + " and the test file " + test.getFileName()
                                 + " share most of their rows, so the scores will look too good. Give other test rows, or none to have a fifth held out.");
             List<String> uncovered = new ArrayList<>(site.notCovered());
@@ -445,7 +448,7 @@ public final class PeerSetups {
             String effect = size > planned
                     ? "this site's steps are larger than planned."
                     : "this site's gradients are weaker against the noise.";
-            System.err.println("The plan expects about " + planned + " training examples here, and there are " + size
+            Notice.PEER_SETTING.print("The plan expects about " + planned + " training examples here, and there are " + size
                     + ". Check the data; "
                     + (privacy
                             ? "private gradients use the plan's number, so epsilon holds, but " + effect

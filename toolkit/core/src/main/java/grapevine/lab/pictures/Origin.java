@@ -11,12 +11,12 @@ import com.google.gson.JsonParser;
 import com.google.gson.JsonSerializer;
 import com.google.gson.reflect.TypeToken;
 import grapevine.base.Changeable;
+import grapevine.base.Notice;
 import grapevine.base.Quoted;
-import grapevine.base.UserNotes;
 import grapevine.base.files.StoredPaths;
 import grapevine.base.stored.Added;
 import grapevine.base.stored.Persistent;
-import grapevine.charts.PictureText;
+import grapevine.charts.render.PictureText;
 import grapevine.core.Engines;
 import grapevine.data.DataFolder;
 import grapevine.lab.formats.Corrections;
@@ -40,7 +40,6 @@ import grapevine.lab.store.SealedText;
 import grapevine.lab.store.SettingsJson;
 import grapevine.lab.store.SweepParts;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -377,7 +376,7 @@ public record Origin(
                     from + " needs data with the checksum " + Quoted.of(run.data()) + ", got " + data + " of "
                             + run.call());
             if (!data.equals(run.data())) // drawing and decoding images may round differently on another machine
-            System.err.println("The picture was made with data of the checksum " + Quoted.of(run.data())
+            Notice.CHANGED_INPUT.print("The picture was made with data of the checksum " + Quoted.of(run.data())
                     + "; here it is " + data + ".");
         }
     }
@@ -390,20 +389,20 @@ public record Origin(
                 !versions(runs).get("Java").equals(versions.get("Java")),
                 from + " needs the code of " + names + " that made the picture, got other code or other values of the"
                         + " variables that it reads; run its cells as they were");
-        System.err.println(
+        Notice.CHANGED_INPUT.print(
                 "The code of " + names + " is not the picture's, or this version of Java compiles it otherwise.");
     }
 
     private void printDifferences(JsonObject picture) {
         versions(runs).forEach((name, here) -> {
             if (!here.equals(versions.get(name)))
-                UserNotes.print("The picture was made with " + name + " " + Quoted.of(versions.get(name)) + "; this is "
+                Notice.OLD_FILE.print("The picture was made with " + name + " " + Quoted.of(versions.get(name)) + "; this is "
                         + name + " " + here + ".");
         });
         Migrations.correctedRules(picture, runs.stream().flatMap(Origin::setups).toList())
                 .map(rules -> "The picture is repeated under today's rules. When it was made, " + rules + ".")
                 .or(() -> Corrections.note(revision, "The picture", "let this call finish, and save its chart"))
-                .ifPresent(UserNotes::print);
+                .ifPresent(Notice.OLD_FILE::print);
     }
 
     /** Prints how near the repeated runs came to the picture's final numbers, unless they were interrupted. */
@@ -413,11 +412,11 @@ public record Origin(
             if (repeated.get(k).rounds() < runs.get(k).rounds()) return;
         FinalNumbers numbers = finalNumbers(repeated);
         FinalNumbers.Match match = numbers.match();
-        PrintStream out = match == FinalNumbers.Match.DIFFERENT ? System.err : UserNotes.stream();
-        out.println(numbers.verdict());
-        if (match == FinalNumbers.Match.UP_TO_ROUNDING) out.println(platforms());
+        Notice out = match == FinalNumbers.Match.DIFFERENT ? Notice.OTHER_NUMBERS : Notice.REPEATED;
+        out.print(numbers.verdict());
+        if (match == FinalNumbers.Match.UP_TO_ROUNDING) out.print(platforms());
         else if (match == FinalNumbers.Match.DIFFERENT && !Platform.CURRENT.equals(platform))
-            out.println(platforms() + " Systems round differently, and a long or unstable run can amplify that.");
+            out.print(platforms() + " Systems round differently, and a long or unstable run can amplify that.");
     }
 
     /** The picture's final numbers beside those of the repeated runs. */

@@ -4,11 +4,10 @@ import static grapevine.base.Records.require;
 
 import ai.djl.ndarray.NDArray;
 import grapevine.charts.Chart;
-import grapevine.charts.ConfusionChart;
-import grapevine.charts.Film;
 import grapevine.charts.Pictures;
 import grapevine.charts.Reliability;
 import grapevine.charts.Trajectories;
+import grapevine.charts.figure.ConfusionChart;
 import grapevine.core.Classifier;
 import grapevine.core.Messages.Message;
 import grapevine.core.Snapshot;
@@ -51,7 +50,7 @@ public record RunViews(Runner run, Object experiment) {
 
     public Chart confusionChart(String model, ClassificationReport report) {
         String title = "confusion matrix of " + model + " after round " + run.loop.round();
-        return ConfusionChart.of(title, report.confusionMatrix(), report.classes());
+        return Chart.of(ConfusionChart.of(title, report.confusionMatrix(), report.classes()));
     }
 
     public ClassificationReport report(String call, int client) {
@@ -183,6 +182,6 @@ public record RunViews(Runner run, Object experiment) {
 
     public Chart film(String metric) {
         requireHonest("film(metric)");
-        return Film.of(run.loop.history(), metric, run.setup.graph().neighbors());
+        return Trajectories.film(run.loop.history(), metric, run.setup.graph().neighbors());
     }
 }

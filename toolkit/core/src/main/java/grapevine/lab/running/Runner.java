@@ -5,7 +5,7 @@ import static grapevine.base.Records.require;
 import ai.djl.engine.Engine;
 import com.google.gson.JsonObject;
 import grapevine.base.Change;
-import grapevine.base.UserNotes;
+import grapevine.base.Notice;
 import grapevine.core.History;
 import grapevine.core.Metric;
 import grapevine.core.Schedule;
@@ -138,13 +138,13 @@ public final class Runner implements AutoCloseable {
     /** A run that is repeated up to its last fork. */
     public static Runner atLastFork(Setup setup, Lineage lineage) {
         try (Simulation<?> past = Replay.upTo("before the last fork", setup, lineage, lineage.lastRound())) {
-            return continuing(past, setup, lineage, false, UserNotes::print);
+            return continuing(past, setup, lineage, false, Notice.OPTION_EFFECT::print);
         }
     }
 
     /** A copy at the best measurement. */
     public Runner best() {
-        Runner best = continuing(stopping.best(), setup.unsaved(), lineage, false, UserNotes::print);
+        Runner best = continuing(stopping.best(), setup.unsaved(), lineage, false, Notice.OPTION_EFFECT::print);
         best.revision = revision;
         return best;
     }

@@ -1,8 +1,8 @@
 package grapevine.lab.running;
 
 import com.google.gson.JsonObject;
+import grapevine.base.Notice;
 import grapevine.base.Quoted;
-import grapevine.base.UserNotes;
 import grapevine.checkpoint.Checkpoint;
 import grapevine.core.History;
 import grapevine.core.Measurement;
@@ -196,8 +196,7 @@ public final class Stopping implements AutoCloseable {
                 && List.of("loss", "validationLoss", "trainingLoss").contains(rule.metric()))
             kept += " The rule has watched the task's loss, and not your own.";
         String coarse = best == null && interval > 1 ? " It was " + TargetCost.coarseness(interval) + "." : "";
-        (stopped ? UserNotes.stream() : System.err)
-                .println(label + end + ": " + rule.metric() + " is " + value(last) + "." + coarse + kept);
+        (stopped ? Notice.STOPPED : Notice.NO_PROGRESS).print(label + end + ": " + rule.metric() + " is " + value(last) + "." + coarse + kept);
     }
 
     private String value(Measurement row) {

@@ -2,7 +2,7 @@ package grapevine.lab.runs;
 
 import static grapevine.base.Records.require;
 
-import grapevine.base.UserNotes;
+import grapevine.base.Notice;
 import grapevine.base.files.FileLabels;
 import grapevine.charts.figure.MissingSeeds;
 import grapevine.core.History;
@@ -223,7 +223,7 @@ public final class LiveRun implements AutoCloseable {
         String limits = Stream.concat(Stream.of(sample).filter(words -> !words.isEmpty()), runner.limits(metric))
                 .collect(Collectors.joining("; "));
         if (!limits.isEmpty() && notes.add(metric + limits))
-            UserNotes.print(metric + " is approximate: " + limits + ".");
+            Notice.APPROXIMATE.print(metric + " is approximate: " + limits + ".");
         return value;
     }
 

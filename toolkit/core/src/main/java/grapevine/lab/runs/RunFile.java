@@ -4,7 +4,7 @@ import static grapevine.base.Records.require;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import grapevine.base.UserNotes;
+import grapevine.base.Notice;
 import grapevine.checkpoint.Checkpoint;
 import grapevine.core.GradientPrivacy;
 import grapevine.data.io.FileLocks;
@@ -131,7 +131,7 @@ final class RunFile {
             code.inSavedRound(run.loop)
                     .or(() -> early)
                     .ifPresent(difference ->
-                            System.err.println("Your code, or a variable that it reads, has changed since " + file
+                            Notice.CHANGED_INPUT.print("Your code, or a variable that it reads, has changed since " + file
                                     + " was saved: " + difference + ". Further rounds use it as it is now."));
             run.warnTo(new WarningLog());
             return run;
@@ -172,7 +172,7 @@ final class RunFile {
         if (typed != null) Saved.requireSame(saved, chosen, ExperimentText.of(chosen.unsaved()));
         Setup setup = Migrations.accepted(saved, chosen);
         for (String edited : OwnCode.edited(saved.get("chosen"), setup))
-            System.err.println("The code of " + edited + ", or a variable that it reads, has changed since " + file
+            Notice.CHANGED_INPUT.print("The code of " + edited + ", or a variable that it reads, has changed since " + file
                     + " was saved. Further rounds use it as it is now.");
         JsonElement data = saved.get(RunInputs.CHECKSUM);
         if (data != null && !data.getAsString().equals(setup.learning().checksum())) dataHaveChanged(setup, file);
@@ -180,7 +180,7 @@ final class RunFile {
                 .map(rules -> file + " goes on under today's rules. In its rounds so far, " + rules + ".")
                 .or(() -> Corrections.note(
                         RunIdentity.revision(saved), file, "run the experiment instead of resuming it"))
-                .ifPresent(UserNotes::print);
+                .ifPresent(Notice.OLD_FILE::print);
         return setup;
     }
 
@@ -191,7 +191,7 @@ final class RunFile {
                         || setup.training().trainWith().stream().noneMatch(GradientPrivacy.class::isInstance),
                 "resume(path) needs the data with which a private run was saved, since its epsilon depends on them, got"
                         + " changed data for " + file + "; put the earlier data back, or run the experiment again");
-        System.err.println("The data have changed since " + file
+        Notice.CHANGED_INPUT.print("The data have changed since " + file
                 + " was saved. Its models may have been trained on examples that are now tested.");
     }
 }

@@ -1,5 +1,6 @@
 package grapevine.lab.runs;
 
+import grapevine.base.Notice;
 import grapevine.charts.Chart;
 import grapevine.charts.Curves;
 import grapevine.charts.Live;
@@ -267,7 +268,7 @@ public final class RunGroup {
             live.position(() -> position);
             if (!newest.isEmpty()) live.finish(before[0], "", () -> chart(newest, 0));
         }
-        warnings.forEach(System.err::println);
+        warnings.forEach(Notice.FAILED_TRAINING::print);
         if (failure != null) throw failure;
     }
 

@@ -1,5 +1,6 @@
 package grapevine.lab.runs;
 
+import grapevine.base.Notice;
 import grapevine.charts.Chart;
 import grapevine.charts.Curves;
 import grapevine.charts.Live;
@@ -73,7 +74,7 @@ public final class RunProgress {
             History newest = ThinnedHistory.after(loop.round() - start, run.runner.newest());
             if (!newest.rows().isEmpty()) live.finish(loop.round(), note(newest) + hint.text(), () -> chart(newest, 0));
         }
-        run.warning().ifPresent(System.err::println);
+        run.warning().ifPresent(Notice.FAILED_TRAINING::print);
     }
 
     public String note(History history) {

@@ -1,5 +1,6 @@
 package grapevine.lab.setup;
 
+import grapevine.base.Notice;
 import grapevine.base.Records;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,7 +29,7 @@ public final class ChosenLearningRate {
                                 ? "has no learningRate"
                                 : "uses " + own + "; call " + call
                                         + " after the algorithm, or give the rate to its constructor");
-        if (printed.add(warning)) System.err.println(warning);
+        if (printed.add(warning)) Notice.REPLACED_SETTING.print(warning);
     }
 
     private static Object rateOf(Record algorithm) {

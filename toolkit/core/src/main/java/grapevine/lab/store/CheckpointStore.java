@@ -1,7 +1,7 @@
 package grapevine.lab.store;
 
 import grapevine.base.Change;
-import grapevine.base.UserNotes;
+import grapevine.base.Notice;
 import grapevine.base.files.HeldFiles;
 import grapevine.checkpoint.CheckpointWriter;
 import grapevine.checkpoint.parts.KeptCopies;
@@ -117,7 +117,7 @@ final class CheckpointStore {
             boolean more = exists() && (!isOwn || keepOwn) && keep(isOwn, identity, obstacle, run.round());
             run.write(call, file);
             if (obstacle != null && !toldObstacle)
-                UserNotes.print("Only experiment.resume(path) will go on from " + file + ", since " + obstacle + ".");
+                Notice.CHECKPOINT.print("Only experiment.resume(path) will go on from " + file + ", since " + obstacle + ".");
             toldObstacle |= obstacle != null;
             if (superseded != null) delete(superseded);
             superseded = null;
@@ -131,7 +131,7 @@ final class CheckpointStore {
     private boolean keep(boolean isOwn, RunIdentity identity, String obstacle, int round) throws IOException {
         CheckpointSummary held = summary(file).orElse(null);
         if (held == null) {
-            System.err.println(copies.keepUnknown());
+            Notice.NOT_SAVED.print(copies.keepUnknown());
             return false;
         }
         Optional<String> difference = held.identity().difference(identity, obstacle);
@@ -142,8 +142,7 @@ final class CheckpointStore {
         if (kept != null && !kept.contains(copied)) kept.add(0, copied);
         toldObstacle |= !isOwn && obstacle != null && difference.orElse("").contains(obstacle);
         if (!isOwn && !(difference.isEmpty() && held.equals(repeated)) && told.add(held.identity()))
-            UserNotes.stream()
-                    .println(file + " held " + rounds(held) + " "
+            Notice.CHECKPOINT.print(file + " held " + rounds(held) + " "
                             + difference.orElse("of this run" + (own.isEmpty() ? whyUnused(held) : ""))
                             + ". It is kept as " + copy
                             + "."
@@ -163,8 +162,7 @@ final class CheckpointStore {
         for (CheckpointSummary copy : CheckpointSummary.surplus(all, current)) {
             delete(copy.file());
             if (current.filter(copy::precedes).isEmpty() && all.stream().noneMatch(copy::precedes))
-                UserNotes.stream()
-                        .println("Deleted " + copy.file() + "; only the newest and the longest runs are kept.");
+                Notice.CHECKPOINT.print("Deleted " + copy.file() + "; only the newest and the longest runs are kept.");
         }
     }
 

@@ -2,7 +2,7 @@ package grapevine.lab.store;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import grapevine.base.UserNotes;
+import grapevine.base.Notice;
 import grapevine.checkpoint.Checkpoint;
 import grapevine.data.io.FileLocks;
 import grapevine.lab.code.CodeHash.Fingerprint;
@@ -192,7 +192,7 @@ public final class Checkpointer {
                 checked.computeIfAbsent(next.get(), first -> ReuseCheck.repeat(this::difference, first, call));
         if (objection.isEmpty()) return true;
         store.outdate(saved);
-        if (!toldOutdated) UserNotes.print(objection.get().note(saved.file()));
+        if (!toldOutdated) Notice.CHECKPOINT.print(objection.get().note(saved.file()));
         toldOutdated = true;
         return false;
     }
@@ -209,7 +209,7 @@ public final class Checkpointer {
         try {
             loop.restore(checkpoint);
         } catch (IllegalArgumentException refused) {
-            System.err.println("The run cannot go on from " + saved.file() + ": " + refused.getMessage());
+            Notice.NOT_SAVED.print("The run cannot go on from " + saved.file() + ": " + refused.getMessage());
             store.reject(saved);
             return false;
         }
@@ -222,8 +222,7 @@ public final class Checkpointer {
             store.takeBack(saved.file());
             save(Saving.CALL, saving.path(), experiment);
         } else store.adopt();
-        UserNotes.stream()
-                .println("The run goes on from round " + saved.round() + " of " + saved.file()
+        Notice.CHECKPOINT.print("The run goes on from round " + saved.round() + " of " + saved.file()
                         + (isCopy ? ", which moves back to " + saving.path().getFileName() + "." : "."));
         return true;
     }

@@ -9,7 +9,7 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonPrimitive;
 import com.google.gson.JsonSerializer;
 import grapevine.base.Change;
-import grapevine.base.UserNotes;
+import grapevine.base.Notice;
 import grapevine.data.CsvTexts;
 import grapevine.data.Dataset;
 import grapevine.data.Source;
@@ -85,7 +85,7 @@ public final class RunInputs {
             return setup; // whose data have changed, or are refused too
         }
         run.addProperty(CHECKSUM, data.checksum());
-        UserNotes.print("The data keep the test rows and the encoding with which the run was saved.");
+        Notice.OLD_FILE.print("The data keep the test rows and the encoding with which the run was saved.");
         return restored;
     }
 

@@ -7,7 +7,7 @@ import grapevine.base.stored.Added;
 import grapevine.base.stored.Persistent;
 import grapevine.core.History;
 import grapevine.core.Measurement;
-import grapevine.core.NotFinite;
+import grapevine.core.arrays.NotFinite;
 import grapevine.lab.formats.Corrections;
 import grapevine.simulation.state.AlgorithmUsage;
 import java.util.List;

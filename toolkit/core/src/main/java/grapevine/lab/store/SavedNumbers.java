@@ -1,8 +1,8 @@
 package grapevine.lab.store;
 
 import com.google.gson.JsonParseException;
+import grapevine.base.Notice;
 import grapevine.base.Records;
-import grapevine.base.UserNotes;
 import grapevine.base.files.TextDecoder;
 import grapevine.base.stored.Persistent;
 import grapevine.lab.formats.Corrections;
@@ -55,7 +55,7 @@ public final class SavedNumbers {
         Records.require(stored != null && complete(stored.rows), damaged);
         Corrections.note(stored.revision, file, "delete that file")
                 .filter(note -> !VerifiedResults.lists(file, json))
-                .ifPresent(UserNotes::print);
+                .ifPresent(Notice.OLD_FILE::print);
         return stored.rows;
     }
 }

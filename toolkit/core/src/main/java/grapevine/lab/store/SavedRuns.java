@@ -1,6 +1,7 @@
 package grapevine.lab.store;
 
 import com.google.gson.JsonParseException;
+import grapevine.base.Notice;
 import grapevine.base.files.Journal;
 import grapevine.base.files.WholeFile;
 import grapevine.base.stored.Persistent;
@@ -106,7 +107,7 @@ public final class SavedRuns {
             FileLocks.update(file, this::merge);
             changed = false;
         } catch (IOException | RuntimeException e) {
-            System.err.println("saveTo(path) could not write " + file + ": " + e
+            Notice.NOT_SAVED.print("saveTo(path) could not write " + file + ": " + e
                     + "; the results are here, and run() tries again");
         }
         unwritable = changed;

@@ -2,12 +2,13 @@ package grapevine.lab.sweeps;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.Notice;
 import grapevine.base.Records;
 import grapevine.charts.tidy.Factor;
 import grapevine.charts.tidy.Level;
 import grapevine.core.History;
 import grapevine.core.Measurement;
-import grapevine.core.NotFinite;
+import grapevine.core.arrays.NotFinite;
 import grapevine.core.evaluation.TestSample;
 import grapevine.core.measures.TargetCost;
 import grapevine.lab.keys.StoredKey;
@@ -308,7 +309,7 @@ final class Cell implements Trials.Group {
         } catch (RuntimeException | Error failure) {
             if (Thread.currentThread().isInterrupted()) return false; // not a failure of the run
             boolean diverged = failure instanceof NotFinite;
-            if (!diverged) System.err.println(run.job().name() + " failed: " + failure);
+            if (!diverged) Notice.FAILED_TRAINING.print(run.job().name() + " failed: " + failure);
             if (!diverged || scores.outcome.isEmpty()) scores.outcome = diverged ? DIVERGED : FAILED;
             run.failed().accept(Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
         }

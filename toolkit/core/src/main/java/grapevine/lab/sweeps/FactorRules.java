@@ -2,6 +2,7 @@ package grapevine.lab.sweeps;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.Notice;
 import grapevine.base.Quoted;
 import grapevine.base.Records;
 import grapevine.charts.tidy.Factor;
@@ -181,12 +182,12 @@ public final class FactorRules {
                     if (ValueLabels.contradicts(
                             level, (Record) setup.apply(cell, variant).algorithm())) untrue.add(level.label());
         if (!untrue.isEmpty())
-            System.err.println("warning: a later factor or the tuning replaces a value in " + String.join("; ", untrue)
+            Notice.REPLACED_SETTING.print("warning: a later factor or the tuning replaces a value in " + String.join("; ", untrue)
                     + "; labels(labels) gives them names that stay true.");
         for (Factor factor : design.factors())
             design.replaced(factor, base, cell -> setup.apply(cell, 0))
                     .ifPresentOrElse(
-                            cells -> System.err.println("warning: "
+                            cells -> Notice.REPLACED_SETTING.print("warning: "
                                     + cells.stream()
                                             .map(cell -> '"'
                                                     + SeedRuns.name(
@@ -217,7 +218,7 @@ public final class FactorRules {
                                         .filter(Factor::isSettingOrAlgorithm)
                                         .isEmpty()))
                 .findFirst()
-                .ifPresent(found -> System.err.println("warning: " + words(factor, found) + "."));
+                .ifPresent(found -> Notice.REPLACED_SETTING.print("warning: " + words(factor, found) + "."));
     }
 
     private static String words(Factor factor, ReplacedSettings.Found found) {

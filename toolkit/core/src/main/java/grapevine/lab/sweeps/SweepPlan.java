@@ -3,8 +3,8 @@ package grapevine.lab.sweeps;
 import static grapevine.base.Records.require;
 
 import grapevine.base.Changeable;
+import grapevine.base.Notice;
 import grapevine.base.Quoted;
-import grapevine.base.UserNotes;
 import grapevine.charts.tidy.Factor;
 import grapevine.charts.tidy.Level;
 import grapevine.core.History;
@@ -192,7 +192,7 @@ public record SweepPlan(
                 .map(levels -> levels.isEmpty() ? "the experiment" : SeedRuns.name(List.copyOf(levels.values())))
                 .toList();
         if (!untuned.isEmpty())
-            UserNotes.print("ratesOf(results) has no learning rate for these, which keep their own: "
+            Notice.TUNING.print("ratesOf(results) has no learning rate for these, which keep their own: "
                     + Quoted.of(String.join("; ", untuned)) + ".");
     }
 

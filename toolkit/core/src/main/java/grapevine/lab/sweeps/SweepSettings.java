@@ -3,6 +3,7 @@ package grapevine.lab.sweeps;
 import static grapevine.base.Records.require;
 
 import grapevine.base.Changeable;
+import grapevine.base.Notice;
 import grapevine.base.Quoted;
 import grapevine.charts.card.CardPart;
 import grapevine.charts.card.HasCard;
@@ -210,7 +211,7 @@ public record SweepSettings(
                 .distinct()
                 .filter(factor -> tunedFactors.factor(factor).isEmpty())
                 .forEach(
-                        factor -> System.err.println(
+                        factor -> Notice.DOUBTFUL_TUNING.print(
                                 "warning: ratesOf(results) takes the rates, but not the tuned " + Quoted.of(factor)
                                         + "; call tune for it before ratesOf, or give the algorithm the value in results.rates()."));
         return with(SweepSettings::tuned).to(others).with(SweepSettings::rates).to(new double[0]);

@@ -1,7 +1,7 @@
 package grapevine.lab.sweeps;
 
+import grapevine.base.Notice;
 import grapevine.base.Quoted;
-import grapevine.base.UserNotes;
 import grapevine.core.History;
 import grapevine.core.measures.MetricTable;
 import grapevine.lab.pictures.Origin;
@@ -74,13 +74,13 @@ public final class SweepTrials {
 
     private void warn() {
 
-        cells.forEach(cell -> cell.warning().ifPresent(System.err::println));
+        cells.forEach(cell -> cell.warning().ifPresent(Notice.FAILED_TRAINING::print));
         List<String> missed = cells.stream()
                 .filter(cell -> cell.tuning.missedTarget())
                 .map(Cell::toString)
                 .toList();
         if (!missed.isEmpty())
-            System.err.println(
+            Notice.DOUBTFUL_TUNING.print(
                     "warning: no run for tuning has reached the target in " + Quoted.of(String.join("; ", missed))
                             + ", so the one that ended nearest was taken; choose more rounds or an easier target.");
         if (plan.described().goal() != null) return;
@@ -91,7 +91,7 @@ public final class SweepTrials {
     }
 
     void warnOfGuess(String metric) {
-        Goal.guessWarning(metric).filter(notes::add).ifPresent(System.err::println);
+        Goal.guessWarning(metric).filter(notes::add).ifPresent(Notice.DOUBTFUL_TUNING::print);
     }
 
     /** Repeats the runs up to a target, as far as they have not measured every round on the way. */
@@ -102,7 +102,7 @@ public final class SweepTrials {
             for (Cell cell : cells) {
                 cell.find(target);
                 if (System.nanoTime() - start > PATIENCE && notes.add(target))
-                    UserNotes.print("The runs are repeated up to their target, to find its round; keep(\"" + target
+                    Notice.TUNING.print("The runs are repeated up to their target, to find its round; keep(\"" + target
                             + "\") on the sweep finds it while they run.");
             }
         } finally {
@@ -120,7 +120,7 @@ public final class SweepTrials {
                         "The sweep has tuned by " + goal.metric() + ", which is not the loss of your own that its runs"
                                 + " minimise; highest(metric) or lowest(metric) says what to tune by.")
                 .filter(notes::add)
-                .forEach(UserNotes::print);
+                .forEach(Notice.TUNING::print);
     }
 
     public int done() {

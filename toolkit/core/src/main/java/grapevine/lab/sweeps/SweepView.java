@@ -1,8 +1,8 @@
 package grapevine.lab.sweeps;
 
+import grapevine.base.Notice;
 import grapevine.base.Quoted;
 import grapevine.base.Records;
-import grapevine.base.UserNotes;
 import grapevine.charts.Chart;
 import grapevine.charts.SweepPlot;
 import grapevine.charts.figure.Quantity;
@@ -89,7 +89,7 @@ public final class SweepView {
             throw new IllegalStateException(
                     "average(setting, algorithm) needs a run that succeeded, got none; failures() says why");
         String warning = "The average of " + cell + " covers only " + cell.missingSeeds() + ".";
-        if (!cell.missingSeeds().isEmpty() && notes.add(warning)) System.err.println(warning);
+        if (!cell.missingSeeds().isEmpty() && notes.add(warning)) Notice.MISSING_RUNS.print(warning);
         return cell.averageCurves(plan.kept().toArray(String[]::new));
     }
 
@@ -218,7 +218,7 @@ public final class SweepView {
         SeedRuns cell = cell(setting, algorithm);
         String limits = limits(List.of(cell), metric);
         if (!limits.isEmpty() && notes.add(metric + limits))
-            UserNotes.print(metric + " is approximate: " + limits + ".");
+            Notice.APPROXIMATE.print(metric + " is approximate: " + limits + ".");
         notePrivacy(List.of(cell), metric);
         return cell;
     }
@@ -247,7 +247,7 @@ public final class SweepView {
         String warning = "warning: " + metric + " scores personal models, but the sweep was tuned by "
                 + String.join(" or ", tunedBy()) + "; " + (Goal.of(metric).highest() ? "highest" : "lowest") + "(\""
                 + metric + "\") on the sweep tunes for them.";
-        if (notes.add(warning)) System.err.println(warning);
+        if (notes.add(warning)) Notice.DOUBTFUL_TUNING.print(warning);
     }
 
     /** Whether the highest value is best, as the user has said or else by the table of metrics. */
@@ -399,6 +399,6 @@ public final class SweepView {
 
     private void notePrivacy(List<SeedRuns> cells, String metric) {
         String privacy = PrivacyCost.isEpsilon(metric) ? privacy(cells, metric).strip() : "";
-        if (!privacy.isEmpty() && notes.add(privacy)) UserNotes.print(privacy);
+        if (!privacy.isEmpty() && notes.add(privacy)) Notice.PRIVACY_COST.print(privacy);
     }
 }

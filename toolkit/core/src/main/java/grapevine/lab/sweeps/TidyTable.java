@@ -1,5 +1,6 @@
 package grapevine.lab.sweeps;
 
+import grapevine.base.Notice;
 import grapevine.base.Records;
 import grapevine.charts.csv.NumberFormats;
 import grapevine.charts.tidy.Factor;
@@ -54,7 +55,7 @@ public final class TidyTable {
                 "clients() needs runs with a score for each client, got only means, as published runs have;"
                         + " run the sweep without reuse(file), or name your own metric in clients(metrics)");
         if (!withoutClients.isEmpty())
-            System.err.println("Published runs have only means, and no rows for clients: "
+            Notice.MISSING_RUNS.print("Published runs have only means, and no rows for clients: "
                     + String.join("; ", withoutClients) + ".");
         all.table = scores.table();
         return all.typed();
@@ -66,7 +67,7 @@ public final class TidyTable {
                 .filter(cell -> !cell.missingSeeds().isEmpty())
                 .map(cell -> cell + ": " + cell.missingSeeds())
                 .toList();
-        if (!gaps.isEmpty()) System.err.println("Only the runs that ended have rows. " + String.join("; ", gaps) + ".");
+        if (!gaps.isEmpty()) Notice.MISSING_RUNS.print("Only the runs that ended have rows. " + String.join("; ", gaps) + ".");
     }
 
     private void addMeasurements(String... metrics) {

@@ -2,6 +2,7 @@ package grapevine.lab.tensorboard;
 
 import static java.nio.file.StandardOpenOption.APPEND;
 
+import grapevine.base.Notice;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.data.io.FileLocks;
@@ -88,7 +89,7 @@ public final class EventWriter {
             work.run();
         } catch (IOException e) {
             if (warned || FileLocks.isInterruptedWait(e)) return; // the next write catches up
-            System.err.println("warning: " + RunFolder.UNWRITABLE + Objects.requireNonNullElse(place, folder.path())
+            Notice.NOT_SAVED.print("warning: " + RunFolder.UNWRITABLE + Objects.requireNonNullElse(place, folder.path())
                     + ": " + e + "; the run goes on, and tries again at each measurement.");
             warned = true;
         }

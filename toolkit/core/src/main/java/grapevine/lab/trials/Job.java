@@ -3,7 +3,7 @@ package grapevine.lab.trials;
 import grapevine.base.Changeable;
 import grapevine.core.History;
 import grapevine.core.Measurement;
-import grapevine.core.NotFinite;
+import grapevine.core.arrays.NotFinite;
 import grapevine.core.evaluation.TestSample;
 import grapevine.lab.experiments.ExperimentSettings;
 import grapevine.lab.formats.Corrections;

@@ -1,6 +1,6 @@
 package grapevine.lab.trials;
 
-import grapevine.base.UserNotes;
+import grapevine.base.Notice;
 import grapevine.lab.formats.Corrections;
 import grapevine.lab.keys.StoredKey;
 import grapevine.lab.store.PublishedRuns;
@@ -67,12 +67,12 @@ public final class RunStore {
     }
 
     private void noteIfOld(RunResult run, Object place, String remedy) {
-        Corrections.note(run.revision(), place, remedy).filter(notes::add).ifPresent(UserNotes::print);
+        Corrections.note(run.revision(), place, remedy).filter(notes::add).ifPresent(Notice.OLD_FILE::print);
     }
 
     private void warnIfUnidentified(StoredKey key, Job job) {
         if (key.name() == null && notes.add(key.obstacle()))
-            System.err.println("saveTo(path) does not save " + job.call() + ", since " + key.obstacle() + ".");
+            Notice.NOT_SAVED.print("saveTo(path) does not save " + job.call() + ", since " + key.obstacle() + ".");
     }
 
     public boolean has(Job job) {
@@ -92,7 +92,7 @@ public final class RunStore {
 
     private Optional<RunResult> checked(Job job, StoredKey key, RunResult run, boolean coversLess) {
         Optional<ReuseCheck.Objection> objection = check.objection(job, key.pieces(), coversLess, run);
-        objection.map(found -> found.note(saved.file)).filter(notes::add).ifPresent(UserNotes::print);
+        objection.map(found -> found.note(saved.file)).filter(notes::add).ifPresent(Notice.REUSE::print);
         return objection.isEmpty() ? Optional.of(run) : Optional.empty();
     }
 
@@ -123,6 +123,6 @@ public final class RunStore {
 
     /** Prints each note on published runs once. */
     public void printNotes() {
-        publishedNotes.stream().filter(notes::add).forEach(UserNotes::print);
+        publishedNotes.stream().filter(notes::add).forEach(Notice.REUSE::print);
     }
 }

@@ -7,7 +7,7 @@ import grapevine.base.Quoted;
 import grapevine.core.History;
 import grapevine.core.LocalWork;
 import grapevine.core.Measurement;
-import grapevine.core.NotFinite;
+import grapevine.core.arrays.NotFinite;
 import grapevine.core.measures.TargetCost;
 import grapevine.lab.code.CodePieces;
 import grapevine.lab.formats.Corrections;

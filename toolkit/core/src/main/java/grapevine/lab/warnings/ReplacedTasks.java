@@ -1,5 +1,6 @@
 package grapevine.lab.warnings;
 
+import grapevine.base.Notice;
 import grapevine.lab.code.Text;
 import grapevine.lab.setup.FromData;
 import grapevine.lab.setup.OwnTask;
@@ -20,7 +21,7 @@ public final class ReplacedTasks {
         if (latest.get() != own) TOLD.clear();
         latest = new WeakReference<>(own);
         if (TOLD.add(setting))
-            System.err.println("The choice of " + setting + " replaces the task "
+            Notice.REPLACED_SETTING.print("The choice of " + setting + " replaces the task "
                     + Text.name(own.task().getClass()) + ", so the clients train on " + Text.of(next.data())
                     + "; a task has no data or model, so leave out one of the two calls");
     }

@@ -1,6 +1,6 @@
 package grapevine.lab.warnings;
 
-import grapevine.base.UserNotes;
+import grapevine.base.Notice;
 import grapevine.lab.code.Text;
 import grapevine.lab.setup.FromData;
 import grapevine.lab.setup.Setup;
@@ -14,7 +14,7 @@ public final class UnusedExamples {
 
     /** Prints each note once. */
     public static void print(Stream<Setup> setups) {
-        setups.flatMap(setup -> note(setup).stream()).distinct().forEach(UserNotes::print);
+        setups.flatMap(setup -> note(setup).stream()).distinct().forEach(Notice.OPTION_EFFECT::print);
     }
 
     private static Optional<String> note(Setup setup) {

@@ -1,6 +1,6 @@
 package grapevine.lab.warnings;
 
-import grapevine.base.UserNotes;
+import grapevine.base.Notice;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -11,9 +11,9 @@ public final class WarningLog {
     private final Consumer<String> lines, notes;
     private final Set<String> known = new HashSet<>();
 
-    /** Prints warnings to {@code System.err}, and notes as {@link UserNotes} does. */
+    /** Prints its warnings and notes at once. */
     public WarningLog() {
-        this(line -> System.err.println(line), UserNotes::print);
+        this(Notice.OPTIONS::print, Notice.OPTION_EFFECT::print);
     }
 
     public WarningLog(Consumer<String> lines, Consumer<String> notes) {

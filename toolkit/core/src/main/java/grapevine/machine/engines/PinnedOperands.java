@@ -3,6 +3,7 @@ package grapevine.machine.engines;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDScope;
 import ai.djl.pytorch.engine.PtNDArray;
+import grapevine.base.Notice;
 import java.lang.ref.Reference;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -27,7 +28,7 @@ public final class PinnedOperands {
 
     static {
         if (!possible())
-            System.err.println(
+            Notice.MACHINE.print(
                     "warning: this version of DJL cannot be made to keep Java's numbers until the backward"
                             + " pass, so a layer such as x.mul(0.5) may get wrong gradients; use the version in Grapevine's pom.xml");
     }

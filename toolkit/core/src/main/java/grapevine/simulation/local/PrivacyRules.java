@@ -1,6 +1,7 @@
 package grapevine.simulation.local;
 
 import ai.djl.ndarray.NDArray;
+import grapevine.base.Notice;
 import grapevine.core.GradientPrivacy;
 import grapevine.core.LocalOptimizer;
 import grapevine.core.traits.MixedArchitectures;
@@ -78,7 +79,7 @@ public final class PrivacyRules {
         try {
             checkRounds(plan);
         } catch (IllegalArgumentException refused) {
-            System.err.println("The epsilon of this run may be too small, and only a fork can go on: "
+            Notice.WEAK_PRIVACY.print("The epsilon of this run may be too small, and only a fork can go on: "
                     + refused.getMessage() + ".");
         }
     }
@@ -90,7 +91,7 @@ public final class PrivacyRules {
 
     private void warnOfDelta(double delta, int protectedOnes, String what) {
         if (delta * protectedOnes >= 1)
-            System.err.println(promise + " has delta = " + delta + ", which allows one of the " + protectedOnes + " "
+            Notice.WEAK_PRIVACY.print(promise + " has delta = " + delta + ", which allows one of the " + protectedOnes + " "
                     + what + " to be given away whatever epsilon is; choose a delta well below 1 / " + protectedOnes
                     + ".");
     }

@@ -3,6 +3,7 @@ package grapevine.simulation.rounds;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.Shape;
+import grapevine.base.Notice;
 import grapevine.base.Records;
 import grapevine.core.LocalOptimizer;
 import grapevine.core.networks.NetworkTask;
@@ -235,7 +236,7 @@ public final class MemoryCheck {
 
     private void warn(double bytes) {
         if (!warned)
-            System.err.println(
+            Notice.MACHINE.print(
                     "This run needs " + need(bytes) + ", and may need twice as much; there are " + limit + ".");
         warned = true;
     }

@@ -1,6 +1,8 @@
 package grapevine.simulation.rounds;
 
 import ai.djl.ndarray.NDArray;
+import grapevine.base.Change;
+import grapevine.base.Notice;
 import grapevine.base.Records;
 import grapevine.checkpoint.parts.SavedNetwork.Use;
 import grapevine.core.traits.StatelessServer;
@@ -47,8 +49,9 @@ public final class ProtocolRounds implements RunPlan.RunningProtocol {
     /** The plan with its protocol, if it has one, ready to run. The protocol alone then drops messages. */
     public static RunPlan started(RunPlan plan) {
         if (!(plan.mixing().graphs() instanceof SamplingProtocol protocol)) return plan;
-        MixingSchedule mixing = Records.with(plan.mixing(), "graphs", new ProtocolRounds(plan, protocol));
-        return Records.with(Records.with(plan, "mixing", mixing), "channel", FaultDraws.withoutLosses(plan.channel()));
+        MixingSchedule mixing = Change.of(plan.mixing(), MixingSchedule::graphs).to(new ProtocolRounds(plan, protocol));
+        return Change.of(Change.of(plan, RunPlan::mixing).to(mixing), RunPlan::channel)
+                .to(FaultDraws.withoutLosses(plan.channel()));
     }
 
     private void restart() {
@@ -119,7 +122,7 @@ public final class ProtocolRounds implements RunPlan.RunningProtocol {
     void warnIfStopped(int t) {
         if (after(t + 1).outcome().averaged().isEmpty()
                 && (t == 0 || !after(t).outcome().averaged().isEmpty()))
-            System.err.println("round " + (t + 1) + ": training stops, since no trained model reached an aggregator"
+            Notice.NO_PROGRESS.print("round " + (t + 1) + ": training stops, since no trained model reached an aggregator"
                     + " that survived the round; more aggregators make this rarer");
     }
 

@@ -1,7 +1,7 @@
 package grapevine.data.tables.formats;
 
+import grapevine.base.Notice;
 import grapevine.base.Records;
-import grapevine.base.UserNotes;
 import grapevine.base.tables.CsvLayout;
 import grapevine.base.tables.CsvSniffer;
 import grapevine.base.tables.RowParser;
@@ -185,10 +185,10 @@ final class CsvReader {
                 TypedRows.requireNoInterrupt();
                 input.budget().requireText(table, text.share());
                 if (large && (int) (10 * text.share()) > tenths)
-                    UserNotes.stream().print("\rReading " + input.file().getFileName() + ": " + 10 * ++tenths + " %");
+                    Notice.PROGRESS.write("\rReading " + input.file().getFileName() + ": " + 10 * ++tenths + " %");
             }
         } finally {
-            if (tenths > 0) UserNotes.print("\rReading " + input.file().getFileName() + ": " + table.rows() + " rows");
+            if (tenths > 0) Notice.PROGRESS.print("\rReading " + input.file().getFileName() + ": " + table.rows() + " rows");
         }
         filter.finish();
     }

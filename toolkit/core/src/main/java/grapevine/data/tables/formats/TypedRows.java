@@ -1,6 +1,6 @@
 package grapevine.data.tables.formats;
 
-import grapevine.base.UserNotes;
+import grapevine.base.Notice;
 import grapevine.base.tables.TypedCell;
 import grapevine.data.tables.Cells;
 import grapevine.data.tables.Declared;
@@ -129,7 +129,7 @@ final class TypedRows implements AutoCloseable {
         input.budget().requireText(table, share);
         if (characters >= LARGE * share && (int) (10 * share) > tenths) {
             tenths = (int) (10 * share);
-            UserNotes.stream().print("\rReading " + input.file().getFileName() + ": " + 10 * tenths + " %");
+            Notice.PROGRESS.write("\rReading " + input.file().getFileName() + ": " + 10 * tenths + " %");
         }
     }
 
@@ -185,6 +185,6 @@ final class TypedRows implements AutoCloseable {
 
     @Override
     public void close() {
-        if (tenths > 0) UserNotes.print("\rReading " + input.file().getFileName() + ": " + table.rows() + " rows");
+        if (tenths > 0) Notice.PROGRESS.print("\rReading " + input.file().getFileName() + ": " + table.rows() + " rows");
     }
 }

@@ -60,7 +60,7 @@ public final class TableReader {
     /** Reads a file, or a folder with files for each client. */
     public EncodedTable read(SiteFiles files) {
         List<TextTable> tables = tables(files, Selection.of(options, files.folder));
-        for (String column : options.leaveOut())
+        for (String column : options.columns().leaveOut())
             Records.require(
                     tables.stream().anyMatch(table -> table.find(column) >= 0),
                     files.name() + " needs the column " + Quoted.of(column) + " in a file, got it in none");
@@ -153,7 +153,7 @@ public final class TableReader {
     private CellEditor correct(List<TextTable> tables) {
         for (TextTable table : tables) options.settled().drop(table, report);
         CellEditor editor = new CellEditor(options.edits(), options.clients(), options.format(), report);
-        editor.correctTraining(tables, options.words());
+        editor.correctTraining(tables, options.columns().words());
         if (options.label() == null
                 || !options.dropUnlabelled()
                 || options.rows().hasWindows()) return editor;
@@ -172,7 +172,7 @@ public final class TableReader {
         Selection selection = Selection.of(options, all, List.of(), Advice.ALL);
         String filled = options.label() == null ? column : options.label(); // in each row that is an example
         if (!options.earlier())
-            selection = Records.with(selection, "label", filled)
+            selection = Change.of(selection, Selection::label).to(filled)
                     .rowByRow(cell -> !cell.isEmpty() || options.edits().mentions(filled, cell));
         List<TextTable> tables = tables(files, selection);
         for (TextTable table : tables)
@@ -243,10 +243,7 @@ public final class TableReader {
             UntestedSites.note(clients.encoding.words(), test.clients).ifPresent(report::note);
         ColumnEncoding label = schema.label.isWords() || saved.isPresent()
                 ? tests.withTestClasses(schema.label.encoding)
-                : Records.with(
-                        schema.label.encoding,
-                        "scaling",
-                        noisy == null
+                : Change.of(schema.label.encoding, ColumnEncoding::scaling).to(noisy == null
                                 ? Scaling.fit(train.labels)
                                 : Scaling.fit(schema.label.at(examples.trainingRows), noisy));
         if (noisy != null) examples.exposure = noisy.paidBy(examples.exposure);
@@ -258,10 +255,10 @@ public final class TableReader {
                                 .quoting(noisy.frequent(
                                         editor.counts, options.edits().columns().size())));
         Metadata metadata = examples.metadata()
-                .with("encoding", published)
-                .with("columns", schema.summary)
-                .with("notes", report.notes())
-                .with("clients", clients == null ? List.of() : clients.encoding.words());
+                .with(Metadata::encoding).to(published)
+                .with(Metadata::columns).to(schema.summary)
+                .with(Metadata::notes).to(report.notes())
+                .with(Metadata::clients).to(clients == null ? List.of() : clients.encoding.words());
         return new EncodedTable(name, label.words(), train, test, metadata, examples.inputs(label, published));
     }
 

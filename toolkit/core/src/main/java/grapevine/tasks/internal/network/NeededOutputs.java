@@ -2,6 +2,7 @@ package grapevine.tasks.internal.network;
 
 import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Block;
+import grapevine.base.Notice;
 import grapevine.tasks.blocks.KnownFunction;
 import grapevine.tasks.models.BlockAdapter;
 import grapevine.tasks.models.BlockAdapter.Outputs;
@@ -36,10 +37,10 @@ public record NeededOutputs(Outputs kind, Shape shape, String words) {
             if (adapter.oneLogit() || kind == Outputs.LABELS)
                 throw new IllegalArgumentException(needs + "output would count as yes; leave that layer out");
             // Only a warning, since saved runs of such models go on.
-            if (kind == Outputs.MASK) System.err.println(needs + "pixel counts as found; leave that layer out.");
+            if (kind == Outputs.MASK) Notice.UNSUITED_MODEL.print(needs + "pixel counts as found; leave that layer out.");
         }
         if (kind == Outputs.TOKENS && adapter.isPlain() && adapter.shape().get(1) == shape.get(0))
-            System.err.println(call + " has as many classes as tokens, and is read as (batch, tokens, classes); if its"
+            Notice.UNSUITED_MODEL.print(call + " has as many classes as tokens, and is read as (batch, tokens, classes); if its"
                     + " classes come first, transpose its output.");
         return adapter;
     }

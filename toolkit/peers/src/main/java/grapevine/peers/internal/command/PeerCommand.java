@@ -2,6 +2,7 @@ package grapevine.peers.internal.command;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.Notice;
 import grapevine.base.Quoted;
 import grapevine.charts.Tables;
 import grapevine.peers.Peer;
@@ -76,10 +77,10 @@ public final class PeerCommand {
         try {
             status = new PeerCommand(List.of(arguments).subList(1, arguments.length)).run(arguments[0]) ? 0 : 1;
         } catch (IllegalArgumentException refused) {
-            System.err.println(refused.getMessage());
+            Notice.COMMAND.print(refused.getMessage());
             status = 2;
         } catch (UncheckedIOException | IllegalStateException failed) {
-            System.err.println(failed.getMessage());
+            Notice.COMMAND.print(failed.getMessage());
             status = 1;
         } finally {
             ended.complete(null);
@@ -134,7 +135,7 @@ public final class PeerCommand {
     private boolean save(String site, PeerRun run) {
         String result = run.toString().lines().findFirst().orElseThrow(); // the run has warned of the rest
         if (Thread.interrupted()) {
-            System.err.println(result + "\nIt was stopped; the same command goes on from here.");
+            Notice.COMMAND.print(result + "\nIt was stopped; the same command goes on from here.");
             return false;
         }
         System.out.println(result + "\n" + run.messages().printAll());

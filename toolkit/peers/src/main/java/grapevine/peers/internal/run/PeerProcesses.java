@@ -1,6 +1,6 @@
 package grapevine.peers.internal.run;
 
-import grapevine.base.UserNotes;
+import grapevine.base.Notice;
 import io.github.classgraph.ClassGraph;
 import java.io.File;
 import java.io.IOException;
@@ -92,7 +92,7 @@ final class PeerProcesses implements AutoCloseable {
                                 + processes.length + " processes. It printed: "
                                 + log.substring(Math.max(0, log.length() - LOG_TAIL)));
             }
-            UserNotes.print("Peer " + client + " has died, and starts again from its checkpoint.");
+            Notice.PEER.print("Peer " + client + " has died, and starts again from its checkpoint.");
             start(client);
         }
     }

@@ -1,6 +1,6 @@
 package grapevine.peers.internal.run;
 
-import grapevine.base.UserNotes;
+import grapevine.base.Notice;
 import grapevine.peers.internal.wire.PeerStopped;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ public final class SiteNotices {
                 peer.simulation().round() < plan.terms().rounds() ? "Waiting for " : "Waiting for the last report of ";
         for (int site : missing) {
             String line = waiting + withProblem(site) + ".";
-            if (told.add(line)) UserNotes.print(line);
+            if (told.add(line)) Notice.PEER.print(line);
         }
     }
 

@@ -1,6 +1,7 @@
 package grapevine.pretrained.internal.encoders;
 
 import ai.djl.ndarray.NDManager;
+import grapevine.base.Notice;
 import grapevine.core.Engines;
 import grapevine.data.DataFolder;
 import grapevine.data.io.Reading;
@@ -78,7 +79,7 @@ public final class CachedModel {
         } catch (IOException e) {
             requireNoInterrupt();
             onDisk = false;
-            System.err.println("The " + kind + " are not kept on disk: " + Reading.reason(e)
+            Notice.NOT_SAVED.print("The " + kind + " are not kept on disk: " + Reading.reason(e)
                     + "; let GRAPEVINE_FEATURES name another folder");
             return computed(input);
         }

@@ -1,7 +1,7 @@
 package grapevine.pretrained.internal.encoders;
 
 import ai.djl.ndarray.NDManager;
-import grapevine.base.UserNotes;
+import grapevine.base.Notice;
 import grapevine.base.files.UserCache;
 import grapevine.core.Engines;
 import grapevine.data.DataFolder;
@@ -135,7 +135,7 @@ public final class FeatureCache {
 
     private void warnNotKept(IOException e) {
         requireNoInterrupt();
-        System.err.println("The features of " + name + " are not kept on disk: " + Reading.reason(e)
+        Notice.NOT_SAVED.print("The features of " + name + " are not kept on disk: " + Reading.reason(e)
                 + "; let GRAPEVINE_FEATURES name another folder");
     }
 
@@ -206,16 +206,8 @@ public final class FeatureCache {
     private void report(int before, double seconds) {
         int done = inputs.start(chunks.size());
         String left = String.format(Locale.ROOT, ", %.0f s left", seconds * (inputs.count() - done) / (done - before));
-        UserNotes.stream()
-                .printf(
-                        Locale.ROOT,
-                        "\r%s: features of %,d of %,d %s%-16s",
-                        name,
-                        done,
-                        inputs.count(),
-                        inputs.noun(),
-                        isComplete() ? "" : left);
-        if (isComplete()) UserNotes.stream().println();
+        Notice.PROGRESS.write(String.format(Locale.ROOT, "\r%s: features of %,d of %,d %s%-16s", name, done, inputs.count(), inputs.noun(), isComplete() ? "" : left));
+        if (isComplete()) Notice.PROGRESS.print("");
     }
 
     private void requireNoInterrupt() {

@@ -2,8 +2,8 @@ package grapevine.pretrained.internal.hub;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.Notice;
 import grapevine.base.Quoted;
-import grapevine.base.UserNotes;
 import grapevine.base.files.HeldFiles;
 import grapevine.data.io.Connections;
 import grapevine.data.io.Download;
@@ -102,7 +102,7 @@ public final class Hub {
         } catch (IOException unreachable) {
             if (Thread.currentThread().isInterrupted()) throw unreachable;
             commit = cached().orElseThrow(() -> unreachable);
-            UserNotes.print(name + " is taken from the cache; the hub was asked, with " + unreachable.getMessage());
+            Notice.DOWNLOAD.print(name + " is taken from the cache; the hub was asked, with " + unreachable.getMessage());
             return confirmed(commit);
         }
         ModelFolder snapshot = cache.snapshot(commit);
@@ -261,7 +261,7 @@ public final class Hub {
         Connections anonymous = new Connections(new EnvironmentProxies());
         HttpResponse<Void> second = anonymous.head(address, settings.headTimeout());
         if (second.statusCode() == UNAUTHORIZED || second.statusCode() == FORBIDDEN) return answer;
-        UserNotes.print(settings.endpoint() + " refused your token, so " + name + " is loaded without it; " + RENEW);
+        Notice.DOWNLOAD.print(settings.endpoint() + " refused your token, so " + name + " is loaded without it; " + RENEW);
         connections = anonymous;
         return second;
     }

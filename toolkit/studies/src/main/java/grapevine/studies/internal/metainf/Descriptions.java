@@ -1,5 +1,6 @@
 package grapevine.studies.internal.metainf;
 
+import grapevine.base.Notice;
 import grapevine.base.Quoted;
 import grapevine.studies.internal.Embeddings;
 import java.util.ArrayList;
@@ -50,7 +51,7 @@ public final class Descriptions {
         return vectors.computeIfAbsent(description, text -> {
             Map<String, Double> own = quantities.isEmpty() ? Map.of() : Quantities.of(text);
             if (!quantities.containsAll(own.keySet()))
-                System.err.println("warning: a number in \"" + Quoted.of(text)
+                Notice.UNSUITED_MODEL.print("warning: a number in \"" + Quoted.of(text)
                         + "\" is ignored, since it stands by a word"
                         + " that the timings do not use for one; write it as in \"" + Quoted.of(known.get(0)) + "\"");
             return DoubleStream.concat(

@@ -2,8 +2,8 @@ package grapevine.studies.internal.rag;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.Notice;
 import grapevine.base.Quoted;
-import grapevine.base.UserNotes;
 import grapevine.data.formats.FileTree;
 import grapevine.data.io.Reading;
 import java.nio.file.Files;
@@ -59,7 +59,7 @@ public final class Documents {
                 !sources.isEmpty(),
                 "DecentralizedRag.of(folder) needs a subfolder for each source, got none in " + folder);
         if (!others.isEmpty())
-            UserNotes.print("Only .txt and .md files in subfolders are read; left out "
+            Notice.LEFT_OUT.print("Only .txt and .md files in subfolders are read; left out "
                     + relative(folder, others.get(0))
                     + (others.size() > 1 ? " and " + (others.size() - 1) + " more" : ""));
         return sources;
