@@ -246,17 +246,20 @@ class FilesForOthersTest {
     }
 
     @Test
-void aRenamedCurveKeepsNothingOfItsFirstName() throws IOException {
-Experiment one = experiment("table");
-Chart chart = Experiment.compare(one, one.data(table().leaveOut("qzxPay"))).run(1).chart().names("a", "b");
+    void aRenamedCurveKeepsNothingOfItsFirstName() throws IOException {
+        Experiment one = experiment("table");
+        Chart chart = Experiment.compare(one, one.data(table().leaveOut("qzxPay")))
+                .run(1)
+                .chart()
+                .names("a", "b");
 
-for (String ending : List.of("json", "html")) chart.save(out.resolve("named." + ending));
+        for (String ending : List.of("json", "html")) chart.save(out.resolve("named." + ending));
 
-assertEquals(List.of(), found(PLANTED));
-}
+        assertEquals(List.of(), found(PLANTED));
+    }
 
-@Test
-void aFigureRepeatsAForkWithOtherNoise() {
+    @Test
+    void aFigureRepeatsAForkWithOtherNoise() {
         Run run = experiment("rows private")
                 .run(2)
                 .fork(e -> e.trainWith(new DpSgd(1, 30)))

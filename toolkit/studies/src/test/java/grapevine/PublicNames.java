@@ -56,7 +56,9 @@ final class PublicNames {
                     .filter(Files::exists)
                     .toList())
                 try (Stream<Path> files = Files.walk(folder)) {
-                    files.filter(file -> folder.relativize(file).toString().matches("grapevine.(?!base.|lab.)(\\w+\\W)?[\\w-]+\\.java"))
+                    files.filter(file -> folder.relativize(file)
+                                    .toString()
+                                    .matches("grapevine.(?!base.|lab.)(\\w+\\W)?[\\w-]+\\.java"))
                             .forEach(sources::add);
                 }
         }

@@ -104,8 +104,9 @@ public record FedGela(
                 .addAllDim()
                 .addSliceDim(0, X.getShape().get(1) - all.getShape().get(1)));
         if (local.t() == 0 && B.size() == 0)
-            Notice.UNSUITED_MODEL.print("FedGela fixes the last layer, and this model has no other, so nothing is trained;"
-                    + " choose a model with a hidden layer");
+            Notice.UNSUITED_MODEL.print(
+                    "FedGela fixes the last layer, and this model has no other, so nothing is trained;"
+                            + " choose a model with a hidden layer");
         B = local.iterate(B, local.steps(), (body, k) -> {
             NDArray G = local.gradients(joined(body, own), k);
             return body.sub(G.get(new NDIndex()

@@ -88,7 +88,10 @@ public enum Notice {
     /** A command ends with an error. */
     COMMAND(Level.WARNING);
 
-    private enum Level { NOTE, WARNING }
+    private enum Level {
+        NOTE,
+        WARNING
+    }
 
     private static volatile BooleanSupplier inNotebook = () -> false;
     private final Level level;

@@ -61,8 +61,9 @@ final class CheckReport {
         for (Entry check : unseen.subList(0, Math.min(MOST_SHOWN, unseen.size()))) {
             Notice.FAILED_CHECK.print("A check failed" + where(check.frames()) + ". " + check.text());
         }
-        if (unseen.size() > MOST_SHOWN) Notice.FAILED_CHECK.print("Further failed checks: " + (unseen.size() - MOST_SHOWN));
-        
+        if (unseen.size() > MOST_SHOWN)
+            Notice.FAILED_CHECK.print("Further failed checks: " + (unseen.size() - MOST_SHOWN));
+
         if (failed.isEmpty() || System.getenv("GRAPEVINE_GRADING") == null) return;
         DisplayData data = new DisplayData();
         Map<List<?>, List<Entry>> byOrigin = failed.stream()

@@ -76,7 +76,9 @@ final class DotPanel {
         notes(plot, runs);
         panel.markFailures(
                 !mapping.data.highestIsBest().test(metric),
-                TargetCost.of(metric).isPresent() ? "did not reach the target" : metric.matches("epsilon|maxEpsilon") ? "infinite or failed" : "diverged or failed");
+                TargetCost.of(metric).isPresent()
+                        ? "did not reach the target"
+                        : metric.matches("epsilon|maxEpsilon") ? "infinite or failed" : "diverged or failed");
         entries.forEach((name, own) ->
                 MissingSeeds.note(plot.layout, name.isEmpty() ? Quantity.words(metric) : name, missing(own)));
         plot.layout.put("showlegend", !mapping.legend.isEmpty());

@@ -90,34 +90,42 @@ record Scenario(Setup setup, String calls, boolean data, boolean batchNorm) {
                 new Choco(new Quantized(4), 0.5))) all.add(with(Setup::channel).to(perfect.compress(compression)));
         all.addAll(each(Setup::channel, sparse, sparse.drop(0.4)));
         all.add(with(Setup::channel).to(sparse).with(Setup::availability).to(churn));
-        all.addAll(each(Setup::attack,
+        all.addAll(each(
+                Setup::attack,
                 flipping,
                 new Attackers(1, new GaussianNoise()),
                 new Attackers(1, new SignFlip().onUpdates())));
         all.addAll(dropped.each(Setup::attack, new Attackers(2, new ALittleIsEnough())));
-        all.addAll(with(Setup::attack).to(flipping).each(Setup::consensus, new CoordinateMedian(), new CentredClipping(0.5)));
+        all.addAll(with(Setup::attack)
+                .to(flipping)
+                .each(Setup::consensus, new CoordinateMedian(), new CentredClipping(0.5)));
         all.addAll(with(Setup::timing).to(timed).each(Setup::channel, perfect, sparse.bandwidth(100)));
         all.addAll(learning.each(Training::trainWith, List.of(new Momentum(0.5)), List.of(new LocalEpochs(1))));
-        all.addAll(learning.with(Setup::channel).to(lossy)
+        all.addAll(learning.with(Setup::channel)
+                .to(lossy)
                 .each(Training::trainWith, List.of(new ClassWeights()), List.of(new LocalLayers(1))));
         all.addAll(normalised.each(Setup::channel, perfect, lossy));
         all.addAll(learning.each(Training::differentStarts, true));
         if (setup.served()) {
             Scenario sampled = with(Setup::topology).to(Topology.federated(N, 3));
             all.addAll(sampled.each(Setup::channel, perfect, lossy, sparse, perfect.compressAnswers(new TopK(0.4))));
-            all.addAll(
-                    each(Setup::channel, perfect.compressAnswers(new Quantized(4)), sparse.compressAnswers(new TopK(0.4))));
+            all.addAll(each(
+                    Setup::channel, perfect.compressAnswers(new Quantized(4)), sparse.compressAnswers(new TopK(0.4))));
             Scenario personal = learning.with(Training::trainWith).to(List.of(new LocalLayers(1)));
             all.addAll(personal.each(Setup::channel, sparse, perfect.compressAnswers(new TopK(0.4))));
             all.add(personal.with(Setup::attack).to(flipping));
-            all.add(learning.with(Setup::topology).to(Topology.federated(N, 1))
-                    .with(Training::differentStarts).to(true)
-                    .with(Setup::channel).to(perfect.drop(0.8)));
+            all.add(learning.with(Setup::topology)
+                    .to(Topology.federated(N, 1))
+                    .with(Training::differentStarts)
+                    .to(true)
+                    .with(Setup::channel)
+                    .to(perfect.drop(0.8)));
             all.addAll(each(Setup::timing, timed.deadline(1.5), timed.waitFor(3), timed.buffer(2)));
             all.add(normalised.with(Setup::topology).to(sampled.setup.topology()));
         } else {
             Availability split = new Availability().split(0, 100, 0, 1, 2, 3);
-            all.addAll(each(Setup::channel,
+            all.addAll(each(
+                    Setup::channel,
                     perfect.staleness(2),
                     perfect.delay(2),
                     perfect.reorder(0.4),
@@ -125,17 +133,23 @@ record Scenario(Setup setup, String calls, boolean data, boolean batchNorm) {
                     perfect.flipBits(0.2).checksums(true),
                     sparse.staleness(1)));
             all.addAll(with(Setup::graphs).to(new RandomEdges(0.5)).each(Setup::channel, perfect, sparse));
-            all.addAll(List.of(with(Setup::availability).to(split), normalised.with(Setup::availability).to(split)));
-            all.addAll(with(Setup::timing).to(new Timing().clocks(Clocks.clients(1))).each(Setup::channel, perfect, sparse));
-            all.addAll(with(Setup::timing).to(timed.clocks(Clocks.clients(1))).each(Setup::channel, lossy, sparse.bandwidth(100)));
+            all.addAll(List.of(
+                    with(Setup::availability).to(split),
+                    normalised.with(Setup::availability).to(split)));
+            all.addAll(with(Setup::timing)
+                    .to(new Timing().clocks(Clocks.clients(1)))
+                    .each(Setup::channel, perfect, sparse));
+            all.addAll(with(Setup::timing)
+                    .to(timed.clocks(Clocks.clients(1)))
+                    .each(Setup::channel, lossy, sparse.bandwidth(100)));
             all.addAll(each(Setup::timing, new Timing().clocks(Clocks.edges(1).computing(1))));
         }
         return all;
     }
 
     private <G extends Record, T> Change<Scenario, T> with(Component<G, T> setting) {
-String option = Component.name(setting);
-return value -> new Scenario(setup.with(option, value), calls + call(option, value), data, batchNorm);
+        String option = Component.name(setting);
+        return value -> new Scenario(setup.with(option, value), calls + call(option, value), data, batchNorm);
     }
 
     private String call(String option, Object value) {
@@ -159,9 +173,9 @@ return value -> new Scenario(setup.with(option, value), calls + call(option, val
     }
 
     @SafeVarargs
-@SuppressWarnings("varargs") // the array is only read
-private <G extends Record, T> List<Scenario> each(Component<G, T> setting, T... values) {
-return Stream.of(values).map(with(setting)::to).toList();
+    @SuppressWarnings("varargs") // the array is only read
+    private <G extends Record, T> List<Scenario> each(Component<G, T> setting, T... values) {
+        return Stream.of(values).map(with(setting)::to).toList();
     }
 
     /** More for pairwise exchanges, since a round is then a single one. */
@@ -192,9 +206,12 @@ return Stream.of(values).map(with(setting)::to).toList();
 
     /** A run before its first round. It leaves the task open. */
     Simulation<?> start(Algorithm<?> algorithm, Task task) {
-        Setup whole = setup.with(Setup::learning).to(new OwnTask(task))
-                .with(Setup::algorithm).to(algorithm)
-                .with(Observation::evaluateEvery).to(1000);
+        Setup whole = setup.with(Setup::learning)
+                .to(new OwnTask(task))
+                .with(Setup::algorithm)
+                .to(algorithm)
+                .with(Observation::evaluateEvery)
+                .to(1000);
         return Lineage.NONE.start(whole.with(Training::batch).to(data ? DigitsTask.BATCH : 1), null, true);
     }
 

@@ -18,11 +18,10 @@ class NotesTest {
         System.setOut(new PrintStream(out, true, UTF_8));
         Notice.inNotebookIf(() -> inNotebook);
         try {
-            List<String> err = StandardError.linesOf(
-                    () -> {
-Notice.PROGRESS.print("a.csv: split");
-Notice.OPTIONS.print("a.csv: warning: an id");
-});
+            List<String> err = StandardError.linesOf(() -> {
+                Notice.PROGRESS.print("a.csv: split");
+                Notice.OPTIONS.print("a.csv: warning: an id");
+            });
             return List.of(out.toString(UTF_8).lines().toList(), err);
         } finally {
             Notice.inNotebookIf(() -> false);

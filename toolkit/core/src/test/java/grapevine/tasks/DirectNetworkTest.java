@@ -300,8 +300,7 @@ class DirectNetworkTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aLargeNetworkWithDropoutHasTheMasksOfTheEngine(boolean anotherGenerator) throws ReflectiveOperationException {
-        Field imitated =
-                Class.forName("grapevine.tasks.layers.EngineMasks").getDeclaredField("imitated");
+        Field imitated = Class.forName("grapevine.tasks.layers.EngineMasks").getDeclaredField("imitated");
         imitated.setAccessible(true);
         imitated.set(null, anotherGenerator ? false : null); // as with Intel's MKL, or found by a trial
         Supplier<Block> block = () -> classifier(

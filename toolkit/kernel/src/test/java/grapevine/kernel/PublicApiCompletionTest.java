@@ -46,7 +46,8 @@ class PublicApiCompletionTest {
             notebook.value("%classpath " + classes);
             try (Stream<Path> files = Files.walk(classes)) {
                 files.map(file -> classes.relativize(file).toString())
-                        .filter(name -> name.endsWith(".class") && name.matches("grapevine.(?!base.|lab.)(\\w+[/\\\\])?[\\w$]+\\.class"))
+                        .filter(name -> name.endsWith(".class")
+                                && name.matches("grapevine.(?!base.|lab.)(\\w+[/\\\\])?[\\w$]+\\.class"))
                         .forEach(name -> names.add(name.replace(".class", "").replaceAll("[/\\\\]", ".")));
             }
         }

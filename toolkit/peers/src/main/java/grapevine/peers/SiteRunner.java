@@ -70,8 +70,9 @@ final class SiteRunner {
         Path checkpoint = local.files().checkpoint();
         if (local.hasData()) Notice.PEER.print(setup.examples());
         if (round == plan.terms().rounds())
-            Notice.PEER.print(site.name() + " has finished this plan before, so it trains nothing; the result is that of "
-                    + checkpoint + ".");
+            Notice.PEER.print(
+                    site.name() + " has finished this plan before, so it trains nothing; the result is that of "
+                            + checkpoint + ".");
         else {
             boolean listens = site.address() != null;
             Notice.PEER.print(local.describe() + "\nIt "

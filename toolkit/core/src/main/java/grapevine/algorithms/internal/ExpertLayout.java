@@ -49,8 +49,8 @@ public record ExpertLayout(int shared, int each, int first, int experts, int cli
                     + slices.stream().map(Slice::name).toList();
             if ((all - shared) % experts != 0) throw new IllegalArgumentException(needs);
             if (WARNED.add(needs))
-                Notice.UNSUITED_MODEL.print(needs + "; the run goes on, but is not SPES; call model(new Experts(" + experts
-                        + ", units, outputs))");
+                Notice.UNSUITED_MODEL.print(needs + "; the run goes on, but is not SPES; call model(new Experts("
+                        + experts + ", units, outputs))");
         }
         int each = (all - shared) / experts;
         return new ExpertLayout(

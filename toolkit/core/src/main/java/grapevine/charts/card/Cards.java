@@ -6,9 +6,7 @@ import java.util.Optional;
 /** Finds the card of a value.  */
 public final class Cards {
 
-
     private Cards() {}
-
 
     /** The card of a value, if it has one. */
     public static Optional<CardPart> of(Object value) {

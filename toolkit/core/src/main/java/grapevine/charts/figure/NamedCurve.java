@@ -113,13 +113,13 @@ public record NamedCurve(String name, List<ObjectNode> traces, List<ObjectNode> 
     }
 
     /** Its traces keep nothing of the old name, which may quote a user's file. */
-private void rename(String other) {
-    for (ObjectNode trace : traces) trace.put("name", other);
-    for (List<ObjectNode> some : List.of(traces, companions))
-        for (ObjectNode trace : some) if (trace.has("legendgroup")) trace.put("legendgroup", other);
-}
+    private void rename(String other) {
+        for (ObjectNode trace : traces) trace.put("name", other);
+        for (List<ObjectNode> some : List.of(traces, companions))
+            for (ObjectNode trace : some) if (trace.has("legendgroup")) trace.put("legendgroup", other);
+    }
 
-/** The names that stand at 0, 1, and so on along the axes of dots, bars or boxes. */
+    /** The names that stand at 0, 1, and so on along the axes of dots, bars or boxes. */
     private static List<String> tickNames(List<ObjectNode> figures) {
         Set<String> names = new LinkedHashSet<>();
         for (ObjectNode figure : figures)

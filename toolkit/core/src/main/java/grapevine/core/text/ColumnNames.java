@@ -99,6 +99,7 @@ public final class ColumnNames {
     }
 
     private static void warn(String kind, String name, String why) {
-        if (WARNED.add(kind + " " + name)) Notice.NAME_CLASH.print("Rename the " + kind + " " + name + ": " + why + ".");
+        if (WARNED.add(kind + " " + name))
+            Notice.NAME_CLASH.print("Rename the " + kind + " " + name + ": " + why + ".");
     }
 }

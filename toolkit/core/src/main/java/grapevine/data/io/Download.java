@@ -78,7 +78,8 @@ public final class Download {
         for (String address : remote.addresses())
             try {
                 if (announced)
-                    Notice.DOWNLOAD.print("Fetching " + remote.name() + " from " + address + "; terms: " + remote.terms());
+                    Notice.DOWNLOAD.print(
+                            "Fetching " + remote.name() + " from " + address + "; terms: " + remote.terms());
                 fetchWithProgress(address, part, budget);
                 HeldFiles.move(part, target, StandardCopyOption.ATOMIC_MOVE);
                 return;

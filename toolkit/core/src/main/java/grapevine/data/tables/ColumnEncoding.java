@@ -160,7 +160,7 @@ public record ColumnEncoding(
         if (words.isEmpty()) return this;
         List<String> sorted = words.stream().sorted(WordColumn.ORDER).toList();
         ColumnEncoding reordered = Change.of(this, ColumnEncoding::words).to(sorted);
-return Change.of(reordered, ColumnEncoding::fill).to((double) sorted.indexOf(words.get((int) fill)));
+        return Change.of(reordered, ColumnEncoding::fill).to((double) sorted.indexOf(words.get((int) fill)));
     }
 
     /** Its words, with its name. */

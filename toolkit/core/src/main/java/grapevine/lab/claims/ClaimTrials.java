@@ -398,7 +398,8 @@ public final class ClaimTrials implements Trials.Group {
 
     private Side report(ClaimRole role, ContenderSettings contender) {
         Side side = side(role, contender);
-        if (side.diverged() == claim.seeds().size()) Notice.FAILED_TRAINING.print(contender + " diverged with every seed.");
+        if (side.diverged() == claim.seeds().size())
+            Notice.FAILED_TRAINING.print(contender + " diverged with every seed.");
         if (claim.unit().equals("bytes"))
             Job.unspent(side.cost(), contender.bytes(), contender.rounds())
                     .ifPresent(warning -> Notice.UNFAIR_CLAIM.print(contender + ": " + warning));

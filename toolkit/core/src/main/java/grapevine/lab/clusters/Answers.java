@@ -102,8 +102,9 @@ public final class Answers {
         }
         if (objection.get().failed() || Files.exists(outdated)) {
             if (said.add("kept"))
-                Notice.CHANGED_INPUT.print(folder + " holds runs " + objection.get().text()
-                        + ". They are used as the cluster gave them; delete that folder to compute them again.");
+                Notice.CHANGED_INPUT.print(
+                        folder + " holds runs " + objection.get().text()
+                                + ". They are used as the cluster gave them; delete that folder to compute them again.");
             return true;
         }
         HeldFiles.move(file, outdated, StandardCopyOption.REPLACE_EXISTING);

@@ -282,7 +282,9 @@ public final class PeerSetups {
             int n = setup.topology().clients();
             Dataset seen = from.seen(n, setup.streams());
             Dataset all = Change.of(seen, Dataset::metadata)
-                    .to(seen.metadata().with(Metadata::exposure).to(RowReach.of(setup).orElse(null)));
+                    .to(seen.metadata()
+                            .with(Metadata::exposure)
+                            .to(RowReach.of(setup).orElse(null)));
             List<int[]> shares = from.shares(n, false, setup.streams());
             Dataset own = OwnShare.data(
                     all, all.train(), shares.get(client), all.train().at(shares.get(client)[0]));
@@ -316,8 +318,8 @@ public final class PeerSetups {
         public Portable portable() {
             Setup sent = setup.with(Observation::metric).to(List.of());
             for (Metric metric : setup.observation().metric())
-                Notice.PEER_SETTING.print("The sites take only the usual measurements, and not metric(" + Text.of(metric)
-                        + "); leave it out of a plan.");
+                Notice.PEER_SETTING.print("The sites take only the usual measurements, and not metric("
+                        + Text.of(metric) + "); leave it out of a plan.");
             List<Integer> sizes = List.of();
             if (setup.learning() instanceof FromData from) {
                 require(
@@ -448,11 +450,12 @@ public final class PeerSetups {
             String effect = size > planned
                     ? "this site's steps are larger than planned."
                     : "this site's gradients are weaker against the noise.";
-            Notice.PEER_SETTING.print("The plan expects about " + planned + " training examples here, and there are " + size
-                    + ". Check the data; "
-                    + (privacy
-                            ? "private gradients use the plan's number, so epsilon holds, but " + effect
-                            : "weights by size use the plan's number at the other sites."));
+            Notice.PEER_SETTING.print(
+                    "The plan expects about " + planned + " training examples here, and there are " + size
+                            + ". Check the data; "
+                            + (privacy
+                                    ? "private gradients use the plan's number, so epsilon holds, but " + effect
+                                    : "weights by size use the plan's number at the other sites."));
         }
     }
 }

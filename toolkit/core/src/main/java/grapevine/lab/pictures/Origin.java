@@ -396,8 +396,8 @@ public record Origin(
     private void printDifferences(JsonObject picture) {
         versions(runs).forEach((name, here) -> {
             if (!here.equals(versions.get(name)))
-                Notice.OLD_FILE.print("The picture was made with " + name + " " + Quoted.of(versions.get(name)) + "; this is "
-                        + name + " " + here + ".");
+                Notice.OLD_FILE.print("The picture was made with " + name + " " + Quoted.of(versions.get(name))
+                        + "; this is " + name + " " + here + ".");
         });
         Migrations.correctedRules(picture, runs.stream().flatMap(Origin::setups).toList())
                 .map(rules -> "The picture is repeated under today's rules. When it was made, " + rules + ".")

@@ -196,7 +196,8 @@ public final class Stopping implements AutoCloseable {
                 && List.of("loss", "validationLoss", "trainingLoss").contains(rule.metric()))
             kept += " The rule has watched the task's loss, and not your own.";
         String coarse = best == null && interval > 1 ? " It was " + TargetCost.coarseness(interval) + "." : "";
-        (stopped ? Notice.STOPPED : Notice.NO_PROGRESS).print(label + end + ": " + rule.metric() + " is " + value(last) + "." + coarse + kept);
+        (stopped ? Notice.STOPPED : Notice.NO_PROGRESS)
+                .print(label + end + ": " + rule.metric() + " is " + value(last) + "." + coarse + kept);
     }
 
     private String value(Measurement row) {

@@ -131,8 +131,8 @@ final class RunFile {
             code.inSavedRound(run.loop)
                     .or(() -> early)
                     .ifPresent(difference ->
-                            Notice.CHANGED_INPUT.print("Your code, or a variable that it reads, has changed since " + file
-                                    + " was saved: " + difference + ". Further rounds use it as it is now."));
+                            Notice.CHANGED_INPUT.print("Your code, or a variable that it reads, has changed since "
+                                    + file + " was saved: " + difference + ". Further rounds use it as it is now."));
             run.warnTo(new WarningLog());
             return run;
         } catch (IOException e) {
@@ -172,8 +172,8 @@ final class RunFile {
         if (typed != null) Saved.requireSame(saved, chosen, ExperimentText.of(chosen.unsaved()));
         Setup setup = Migrations.accepted(saved, chosen);
         for (String edited : OwnCode.edited(saved.get("chosen"), setup))
-            Notice.CHANGED_INPUT.print("The code of " + edited + ", or a variable that it reads, has changed since " + file
-                    + " was saved. Further rounds use it as it is now.");
+            Notice.CHANGED_INPUT.print("The code of " + edited + ", or a variable that it reads, has changed since "
+                    + file + " was saved. Further rounds use it as it is now.");
         JsonElement data = saved.get(RunInputs.CHECKSUM);
         if (data != null && !data.getAsString().equals(setup.learning().checksum())) dataHaveChanged(setup, file);
         Migrations.correctedRules(saved, List.of(setup))

@@ -117,7 +117,8 @@ final class CheckpointStore {
             boolean more = exists() && (!isOwn || keepOwn) && keep(isOwn, identity, obstacle, run.round());
             run.write(call, file);
             if (obstacle != null && !toldObstacle)
-                Notice.CHECKPOINT.print("Only experiment.resume(path) will go on from " + file + ", since " + obstacle + ".");
+                Notice.CHECKPOINT.print(
+                        "Only experiment.resume(path) will go on from " + file + ", since " + obstacle + ".");
             toldObstacle |= obstacle != null;
             if (superseded != null) delete(superseded);
             superseded = null;
@@ -143,12 +144,10 @@ final class CheckpointStore {
         toldObstacle |= !isOwn && obstacle != null && difference.orElse("").contains(obstacle);
         if (!isOwn && !(difference.isEmpty() && held.equals(repeated)) && told.add(held.identity()))
             Notice.CHECKPOINT.print(file + " held " + rounds(held) + " "
-                            + difference.orElse("of this run" + (own.isEmpty() ? whyUnused(held) : ""))
-                            + ". It is kept as " + copy
-                            + "."
-                            + (own.isEmpty()
-                                    ? ""
-                                    : " Two runs share this file, and each finds its own checkpoints again."));
+                    + difference.orElse("of this run" + (own.isEmpty() ? whyUnused(held) : ""))
+                    + ". It is kept as " + copy
+                    + "."
+                    + (own.isEmpty() ? "" : " Two runs share this file, and each finds its own checkpoints again."));
         return true;
     }
 

@@ -223,7 +223,7 @@ public final class Checkpointer {
             save(Saving.CALL, saving.path(), experiment);
         } else store.adopt();
         Notice.CHECKPOINT.print("The run goes on from round " + saved.round() + " of " + saved.file()
-                        + (isCopy ? ", which moves back to " + saving.path().getFileName() + "." : "."));
+                + (isCopy ? ", which moves back to " + saving.path().getFileName() + "." : "."));
         return true;
     }
 

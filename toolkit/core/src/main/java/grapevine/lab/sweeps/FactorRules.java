@@ -182,8 +182,8 @@ public final class FactorRules {
                     if (ValueLabels.contradicts(
                             level, (Record) setup.apply(cell, variant).algorithm())) untrue.add(level.label());
         if (!untrue.isEmpty())
-            Notice.REPLACED_SETTING.print("warning: a later factor or the tuning replaces a value in " + String.join("; ", untrue)
-                    + "; labels(labels) gives them names that stay true.");
+            Notice.REPLACED_SETTING.print("warning: a later factor or the tuning replaces a value in "
+                    + String.join("; ", untrue) + "; labels(labels) gives them names that stay true.");
         for (Factor factor : design.factors())
             design.replaced(factor, base, cell -> setup.apply(cell, 0))
                     .ifPresentOrElse(

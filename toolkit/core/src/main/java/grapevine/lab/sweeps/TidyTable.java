@@ -67,7 +67,8 @@ public final class TidyTable {
                 .filter(cell -> !cell.missingSeeds().isEmpty())
                 .map(cell -> cell + ": " + cell.missingSeeds())
                 .toList();
-        if (!gaps.isEmpty()) Notice.MISSING_RUNS.print("Only the runs that ended have rows. " + String.join("; ", gaps) + ".");
+        if (!gaps.isEmpty())
+            Notice.MISSING_RUNS.print("Only the runs that ended have rows. " + String.join("; ", gaps) + ".");
     }
 
     private void addMeasurements(String... metrics) {

@@ -78,7 +78,9 @@ public record Job(
 
     /** Identifies it by all that it depends on but the contents of its data. */
     public StoredKey publishedKey() {
-        return scoring == null ? PublishedRuns.key(RunIdentity.key(setup, "", length())) : scoring.key(this, false).map(PublishedRuns::key);
+        return scoring == null
+                ? PublishedRuns.key(RunIdentity.key(setup, "", length()))
+                : scoring.key(this, false).map(PublishedRuns::key);
     }
 
     private String length() {

@@ -91,7 +91,8 @@ public final class PrivacyRules {
 
     private void warnOfDelta(double delta, int protectedOnes, String what) {
         if (delta * protectedOnes >= 1)
-            Notice.WEAK_PRIVACY.print(promise + " has delta = " + delta + ", which allows one of the " + protectedOnes + " "
+            Notice.WEAK_PRIVACY.print(promise + " has delta = " + delta + ", which allows one of the " + protectedOnes
+                    + " "
                     + what + " to be given away whatever epsilon is; choose a delta well below 1 / " + protectedOnes
                     + ".");
     }

@@ -122,8 +122,9 @@ public final class ProtocolRounds implements RunPlan.RunningProtocol {
     void warnIfStopped(int t) {
         if (after(t + 1).outcome().averaged().isEmpty()
                 && (t == 0 || !after(t).outcome().averaged().isEmpty()))
-            Notice.NO_PROGRESS.print("round " + (t + 1) + ": training stops, since no trained model reached an aggregator"
-                    + " that survived the round; more aggregators make this rarer");
+            Notice.NO_PROGRESS.print(
+                    "round " + (t + 1) + ": training stops, since no trained model reached an aggregator"
+                            + " that survived the round; more aggregators make this rarer");
     }
 
     /** The protocol's metrics after this many rounds, in which all clients together sent these bytes. */

@@ -102,8 +102,8 @@ public final class TraceLimits {
     /** Tells the user that an asynchronous run cannot reach this time. */
     public void warnIfEndsBefore(double time) {
         if (events().end() < time)
-            Notice.NO_PROGRESS.print("warning: " + trace + " has no two neighbours online from the time " + events().end()
-                    + " on, so the run stops there.");
+            Notice.NO_PROGRESS.print("warning: " + trace + " has no two neighbours online from the time "
+                    + events().end() + " on, so the run stops there.");
     }
 
     /** Tells the user if this synchronous round is the first after the trace. */

@@ -188,7 +188,8 @@ final class CsvReader {
                     Notice.PROGRESS.write("\rReading " + input.file().getFileName() + ": " + 10 * ++tenths + " %");
             }
         } finally {
-            if (tenths > 0) Notice.PROGRESS.print("\rReading " + input.file().getFileName() + ": " + table.rows() + " rows");
+            if (tenths > 0)
+                Notice.PROGRESS.print("\rReading " + input.file().getFileName() + ": " + table.rows() + " rows");
         }
         filter.finish();
     }

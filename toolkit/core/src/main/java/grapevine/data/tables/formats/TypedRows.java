@@ -185,6 +185,7 @@ final class TypedRows implements AutoCloseable {
 
     @Override
     public void close() {
-        if (tenths > 0) Notice.PROGRESS.print("\rReading " + input.file().getFileName() + ": " + table.rows() + " rows");
+        if (tenths > 0)
+            Notice.PROGRESS.print("\rReading " + input.file().getFileName() + ": " + table.rows() + " rows");
     }
 }

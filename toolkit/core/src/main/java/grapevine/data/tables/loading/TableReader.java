@@ -172,7 +172,8 @@ public final class TableReader {
         Selection selection = Selection.of(options, all, List.of(), Advice.ALL);
         String filled = options.label() == null ? column : options.label(); // in each row that is an example
         if (!options.earlier())
-            selection = Change.of(selection, Selection::label).to(filled)
+            selection = Change.of(selection, Selection::label)
+                    .to(filled)
                     .rowByRow(cell -> !cell.isEmpty() || options.edits().mentions(filled, cell));
         List<TextTable> tables = tables(files, selection);
         for (TextTable table : tables)
@@ -243,9 +244,11 @@ public final class TableReader {
             UntestedSites.note(clients.encoding.words(), test.clients).ifPresent(report::note);
         ColumnEncoding label = schema.label.isWords() || saved.isPresent()
                 ? tests.withTestClasses(schema.label.encoding)
-                : Change.of(schema.label.encoding, ColumnEncoding::scaling).to(noisy == null
-                                ? Scaling.fit(train.labels)
-                                : Scaling.fit(schema.label.at(examples.trainingRows), noisy));
+                : Change.of(schema.label.encoding, ColumnEncoding::scaling)
+                        .to(
+                                noisy == null
+                                        ? Scaling.fit(train.labels)
+                                        : Scaling.fit(schema.label.at(examples.trainingRows), noisy));
         if (noisy != null) examples.exposure = noisy.paidBy(examples.exposure);
         // A private model's file must not quote a rare cell.
         TableEncoding published = noisy == null || saved.isPresent() || editor.counts.isEmpty()
@@ -255,10 +258,14 @@ public final class TableReader {
                                 .quoting(noisy.frequent(
                                         editor.counts, options.edits().columns().size())));
         Metadata metadata = examples.metadata()
-                .with(Metadata::encoding).to(published)
-                .with(Metadata::columns).to(schema.summary)
-                .with(Metadata::notes).to(report.notes())
-                .with(Metadata::clients).to(clients == null ? List.of() : clients.encoding.words());
+                .with(Metadata::encoding)
+                .to(published)
+                .with(Metadata::columns)
+                .to(schema.summary)
+                .with(Metadata::notes)
+                .to(report.notes())
+                .with(Metadata::clients)
+                .to(clients == null ? List.of() : clients.encoding.words());
         return new EncodedTable(name, label.words(), train, test, metadata, examples.inputs(label, published));
     }
 

@@ -37,11 +37,13 @@ public record NeededOutputs(Outputs kind, Shape shape, String words) {
             if (adapter.oneLogit() || kind == Outputs.LABELS)
                 throw new IllegalArgumentException(needs + "output would count as yes; leave that layer out");
             // Only a warning, since saved runs of such models go on.
-            if (kind == Outputs.MASK) Notice.UNSUITED_MODEL.print(needs + "pixel counts as found; leave that layer out.");
+            if (kind == Outputs.MASK)
+                Notice.UNSUITED_MODEL.print(needs + "pixel counts as found; leave that layer out.");
         }
         if (kind == Outputs.TOKENS && adapter.isPlain() && adapter.shape().get(1) == shape.get(0))
-            Notice.UNSUITED_MODEL.print(call + " has as many classes as tokens, and is read as (batch, tokens, classes); if its"
-                    + " classes come first, transpose its output.");
+            Notice.UNSUITED_MODEL.print(
+                    call + " has as many classes as tokens, and is read as (batch, tokens, classes); if its"
+                            + " classes come first, transpose its output.");
         return adapter;
     }
 

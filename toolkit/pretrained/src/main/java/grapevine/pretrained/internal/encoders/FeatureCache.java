@@ -206,7 +206,14 @@ public final class FeatureCache {
     private void report(int before, double seconds) {
         int done = inputs.start(chunks.size());
         String left = String.format(Locale.ROOT, ", %.0f s left", seconds * (inputs.count() - done) / (done - before));
-        Notice.PROGRESS.write(String.format(Locale.ROOT, "\r%s: features of %,d of %,d %s%-16s", name, done, inputs.count(), inputs.noun(), isComplete() ? "" : left));
+        Notice.PROGRESS.write(String.format(
+                Locale.ROOT,
+                "\r%s: features of %,d of %,d %s%-16s",
+                name,
+                done,
+                inputs.count(),
+                inputs.noun(),
+                isComplete() ? "" : left));
         if (isComplete()) Notice.PROGRESS.print("");
     }
 
