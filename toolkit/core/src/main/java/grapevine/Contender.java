@@ -6,7 +6,7 @@ import grapevine.base.Facade;
 import grapevine.base.Facades;
 import grapevine.base.Quoted;
 import grapevine.lab.claims.ContenderSettings;
-import grapevine.lab.runs.LiveRun;
+import grapevine.lab.live.LiveRun;
 import grapevine.lab.setup.Arguments;
 import grapevine.lab.trials.Job;
 import grapevine.lab.trials.OwnFunctions;

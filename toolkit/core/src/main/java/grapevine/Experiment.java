@@ -44,7 +44,7 @@ import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
 import grapevine.graph.Weights;
 import grapevine.lab.experiments.ExperimentSettings;
-import grapevine.lab.runs.LiveRun;
+import grapevine.lab.live.LiveRun;
 import grapevine.lab.setup.Arguments;
 import grapevine.lab.setup.FromData;
 import grapevine.lab.setup.Given;

@@ -74,7 +74,7 @@ public final class Judgement extends Facade<Evidence> implements Drawable {
     }
 
     static ClaimRole of(String call, Role role) {
-        return ClaimRole.values()[Arguments.required(call, role).ordinal()];
+        return ClaimRole.valueOf(Arguments.required(call, role).name());
     }
 
     private static ClaimRole of(Role role) {
@@ -180,7 +180,7 @@ public final class Judgement extends Facade<Evidence> implements Drawable {
      * #verdict(Role)} holds.
      */
     public Answer answer(Role other) {
-        return Answer.values()[inside().answer(of(other)).ordinal()];
+        return Answer.valueOf(inside().answer(of(other)).name());
     }
 
     /**

@@ -33,7 +33,7 @@ import grapevine.graph.ModestProtocol;
 import grapevine.graph.RandomEdges;
 import grapevine.graph.Topology;
 import grapevine.lab.code.Text;
-import grapevine.lab.runs.LiveRun;
+import grapevine.lab.live.LiveRun;
 import grapevine.metrics.TrainingLoss;
 import grapevine.schedules.CosineDecay;
 import grapevine.tasks.Agreement;

@@ -2,7 +2,7 @@ package grapevine.lab.claims;
 
 import java.util.Locale;
 
-/** The constants of {@code Judgement.Answer}, in their order. */
+/** The constants of {@code Judgement.Answer}. */
 public enum ClaimAnswer {
     YES,
     NO,

@@ -3,7 +3,7 @@ package grapevine.lab.claims;
 import grapevine.base.stored.Persistent;
 import java.util.Locale;
 
-/** The constants of {@code Judgement.Role}, in their order. */
+/** The constants of {@code Judgement.Role}. */
 @Persistent("saved judgements")
 public enum ClaimRole {
     SYSTEM,

@@ -2,7 +2,7 @@ package grapevine.lab.playground;
 
 import grapevine.lab.cards.RoundCard;
 import grapevine.lab.experiments.ExperimentSettings;
-import grapevine.lab.runs.LiveRun;
+import grapevine.lab.live.LiveRun;
 import grapevine.lab.setup.ForkText;
 import grapevine.lab.setup.Lineage;
 import grapevine.lab.setup.Setup;

@@ -6,7 +6,7 @@ import ai.djl.ndarray.NDArray;
 import grapevine.core.Snapshot;
 import grapevine.core.measures.SiteTests;
 import grapevine.core.traits.MixedArchitectures;
-import grapevine.lab.runs.LiveRun;
+import grapevine.lab.live.LiveRun;
 import java.text.DecimalFormat;
 import java.text.DecimalFormatSymbols;
 import java.util.Arrays;

@@ -18,7 +18,7 @@ import grapevine.core.TrainingOption;
 import grapevine.graph.GraphSchedule;
 import grapevine.graph.Topology;
 import grapevine.lab.code.Text;
-import grapevine.lab.runs.LiveRun;
+import grapevine.lab.live.LiveRun;
 import grapevine.lab.setup.Setup;
 import grapevine.privacy.DpSgd;
 import grapevine.simulation.Observation;

@@ -1,6 +1,6 @@
 package grapevine.lab.trials;
 
-import grapevine.lab.runs.LiveRun;
+import grapevine.lab.live.LiveRun;
 import java.util.function.ToDoubleFunction;
 
 /** Calls the functions of a user's contenders. Their types belong to the front door, which passes this along with them. */

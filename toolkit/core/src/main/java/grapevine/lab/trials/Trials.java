@@ -1,6 +1,6 @@
 package grapevine.lab.trials;
 
-import grapevine.lab.runs.LiveRun;
+import grapevine.lab.live.LiveRun;
 import grapevine.lab.store.JobContents;
 import grapevine.lab.store.JobParcel;
 import grapevine.lab.store.RunResult;

@@ -2,4 +2,4 @@
  * Runs as users drive them, alone or side by side: their rounds, their progress and their files. Read {@code LiveRun}
  * first.
  */
-package grapevine.lab.runs;
+package grapevine.lab.live;

@@ -1,4 +1,4 @@
-package grapevine.lab.runs;
+package grapevine.lab.live;
 
 import grapevine.base.Notice;
 import grapevine.charts.Chart;
