@@ -2,7 +2,6 @@
  * Writes and reads settings, results and jobs, and finds the checkpoint from which a run goes on.
  *
  * <p>{@code RunIdentity} says when two runs are the same, and {@code ReuseCheck} tests that before a stored run is
- * reused. Sweeps and claims get their missing runs from one {@code RunQueue}, and {@code Checkpointer} writes
- * checkpoints and goes on from them.
+ * reused. {@code Checkpointer} writes checkpoints and goes on from them.
  */
 package grapevine.lab.store;

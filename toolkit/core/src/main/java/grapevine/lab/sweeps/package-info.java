@@ -1,2 +1,5 @@
-/** The factors of a sweep, the tuning of its cells, and the tables and charts of their runs. */
+/**
+ * Sweeps as a pipeline: {@code SweepSettings} become a {@code SweepPlan}, {@code SweepTrials} does the runs of each {@code
+ * Cell}, and a {@code SweepView} makes their tables and charts.
+ */
 package grapevine.lab.sweeps;
