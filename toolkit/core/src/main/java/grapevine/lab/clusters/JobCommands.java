@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The commands that do the jobs in a file. They can be pasted into the system's shell in any folder. */
-public final class JobCommands {
+final class JobCommands {
     private static final int LONGEST_ARRAY = 1000; // Slurm's default allows the indices 0 to 1000
     private static final String RESOURCES = " --cpus-per-task=2 --mem=4G --time=4:00:00";
 

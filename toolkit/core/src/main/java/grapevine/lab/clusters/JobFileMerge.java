@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Keeps the numbers of jobs when a cell runs again, since a scheduler may still have them in its queue. */
-public final class JobFileMerge {
+final class JobFileMerge {
     /** A job file is bytes in collections, so none of its code is loaded here. */
     private static final ObjectInputFilter NO_CODE =
             ObjectInputFilter.Config.createFilter("maxdepth=4;java.util.*;java.lang.Object;!*");

@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** What a playground's code cannot say: an experiment that has no text, or records that were edited since it began. */
-public final class PlayCode {
+final class PlayCode {
     /** Stands for an experiment that cannot be written out. No notebook has it, so it is never taken for another one. */
     public static final String VARIABLE = "yourExperiment";
 

@@ -41,7 +41,7 @@ public record FirstRounds(int round, Map<String, Double> numbers, String machine
     private static final String BYTES = "bytes sent", MESSAGES = "messages sent", TIME = "virtual time";
 
     /** The round after which a run is observed: its first measured one, unless that comes late. */
-    public static int roundOf(Setup setup) {
+    static int roundOf(Setup setup) {
         return Math.min(LATEST, Objects.requireNonNullElse(setup.observation().evaluateEvery(), 1));
     }
 

@@ -116,7 +116,7 @@ public record Design<E>(List<Factor> factors, Map<String, List<UnaryOperator<E>>
     }
 
     /** The factors with several values that never change an outcome, given that of each combination. */
-    public List<Factor> withoutEffect(IntFunction<?> outcome) {
+    List<Factor> withoutEffect(IntFunction<?> outcome) {
         return IntStream.range(0, factors.size())
                 .filter(k -> factors.get(k).levels().size() > 1)
                 .filter(k -> IntStream.range(0, (int) size())

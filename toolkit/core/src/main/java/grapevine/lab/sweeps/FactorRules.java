@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** What the factors of a sweep need, checked where they are typed. */
-public final class FactorRules {
+final class FactorRules {
     private static final List<String> RESERVED = Stream.concat(
                     Stream.of(PlotData.SEED, PlotData.METRIC), DerivedMetrics.AXES.stream())
             .toList();
@@ -106,7 +106,7 @@ public final class FactorRules {
     }
 
     /** The design with other labels for the values of a factor. */
-    public static <E> Design<E> relabelled(Design<E> design, String key, String... labels) {
+    static <E> Design<E> relabelled(Design<E> design, String key, String... labels) {
         String call = "labels(labels)";
         Factor factor = design.factor(key)
                 .orElseThrow(() -> new IllegalArgumentException(
@@ -140,7 +140,7 @@ public final class FactorRules {
     }
 
     /** The algorithm with another value of a hyperparameter; as it is, if it has no number of that name. */
-    public static Record withHyperparameter(Record algorithm, String name, double value) {
+    static Record withHyperparameter(Record algorithm, String name, double value) {
         Object now = Records.components(algorithm).get(name);
         if (now instanceof Double) return Records.with(algorithm, name, value);
         if (!(now instanceof Integer)) return algorithm;
@@ -156,7 +156,7 @@ public final class FactorRules {
      * @param settings those of any experiment
      * @param setup those with which each cell and variant runs
      */
-    public static <E> void checkEffects(
+    static <E> void checkEffects(
             Design<E> design,
             Design<E> tuned,
             E base,

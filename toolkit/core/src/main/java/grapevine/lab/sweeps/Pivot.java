@@ -50,7 +50,7 @@ public record Pivot(List<Factor> down, Factor across, List<SeedRuns> cells) {
         return down.stream().filter(factor -> !factor.equals(NO_SETTING)).toList();
     }
 
-    public boolean hasRows() {
+    boolean hasRows() {
         return !named().isEmpty();
     }
 

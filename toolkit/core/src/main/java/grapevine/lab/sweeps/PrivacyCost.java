@@ -10,12 +10,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** What the tables of a sweep say about the privacy of its runs. */
-public final class PrivacyCost {
+final class PrivacyCost {
     private static final String EPSILON = "maxEpsilon";
 
     private PrivacyCost() {}
 
-    public static boolean isEpsilon(String metric) {
+    static boolean isEpsilon(String metric) {
         return metric.equals("epsilon") || metric.equals(EPSILON);
     }
 

@@ -21,7 +21,7 @@ import java.util.Map;
  * @param scores of the rates tried so far, in the order in which they were tried; higher is better. The caller adds
  *     to this map
  */
-public record RateSearch(List<Double> grid, Map<Double, Double> scores) {
+record RateSearch(List<Double> grid, Map<Double, Double> scores) {
     private static final int BEYOND = 4; // how many rates a grid may grow by
     private static final MathContext DIGITS = new MathContext(3);
 

@@ -44,7 +44,7 @@ import java.util.stream.Stream;
  *
  * @param goal the metric that the user has chosen for tuning
  */
-public record SweepCharts(Pivot pivot, Optional<Goal> goal, Supplier<String> origin) {
+record SweepCharts(Pivot pivot, Optional<Goal> goal, Supplier<String> origin) {
     /** The cells with their factors under the names that the user sees. */
     public PlotData data() {
         return new PlotData(

@@ -24,7 +24,7 @@ import tech.tablesaw.api.Table;
 import tech.tablesaw.columns.Column;
 
 /** All measurements of a sweep, with a row for each cell, seed and measured round. */
-public final class TidyTable {
+final class TidyTable {
     private final Pivot pivot;
     private Table table;
     private final List<SeedRuns> cells = new ArrayList<>(); // of each row

@@ -119,7 +119,7 @@ public final class Tuning {
         scores.get(one.variant()).put(one.rate(), Double.NEGATIVE_INFINITY);
     }
 
-    public void forgetFailures() {
+    void forgetFailures() {
         scores.forEach(tried -> tried.values().removeIf(score -> score == Double.NEGATIVE_INFINITY));
     }
 
@@ -134,7 +134,7 @@ public final class Tuning {
     }
 
     /** Whether it has tuned for a target that nothing has reached. */
-    public boolean missedTarget() {
+    boolean missedTarget() {
         return goal.flatMap(by -> TargetCost.of(by.metric())).isPresent()
                 && best().filter(one -> score(one) <= -UNREACHED).isPresent();
     }

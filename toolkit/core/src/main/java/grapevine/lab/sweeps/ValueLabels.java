@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 
 /** Names the values of a factor as a paper would: "ring" or "Trimmed Mean", with arguments only where these tell them apart. */
-public final class ValueLabels {
+final class ValueLabels {
     private static final Set<String> ACRONYMS =
             Set.of("Sgd", "Kl", "Dp", "Iid", "Qsgd", "Scaffold", "Mnist", "Choco", "Moon");
     private static final int WORD = 4; // letters, below which a part is taken for an abbreviation, as in FedAvg

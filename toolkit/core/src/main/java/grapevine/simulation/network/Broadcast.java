@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** What the network remembers of the messages to all neighbours that have one name, or none, as one exchange sees it. */
-public final class Broadcast {
+final class Broadcast {
     final String name;
     final Post now;
     final Optional<Post> arriving;

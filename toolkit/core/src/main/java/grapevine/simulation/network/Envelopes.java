@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The payload of messages that each have one receiver: a neighbour, the server, or one of its participants. */
-public class Envelopes implements Pipeline.Payload<List<Envelope>, List<Envelope>, Collection<Kept>> {
+class Envelopes implements Pipeline.Payload<List<Envelope>, List<Envelope>, Collection<Kept>> {
     final Exchange exchange;
     final MessageRules rules;
     public final MessageId id;

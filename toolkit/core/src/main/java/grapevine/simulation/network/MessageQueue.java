@@ -25,7 +25,7 @@ import java.util.Map;
  * finds it due. Of the models that arrive over one link, the last replaces the others. Shares all arrive, and wait for an
  * absent receiver.
  */
-public final class MessageQueue {
+final class MessageQueue {
     private static final Comparator<Kept> BY_LINK_AND_ARRIVAL = Comparator.comparingInt(Kept::receiver)
             .thenComparingInt(Kept::sender)
             .thenComparingInt(MessageQueue::travelsWith)
@@ -49,7 +49,7 @@ public final class MessageQueue {
     }
 
     /** Those that are not dropped in this exchange, as they will arrive. */
-    public List<Kept> posted(List<Envelope> sent, Post post) {
+    List<Kept> posted(List<Envelope> sent, Post post) {
         Delivery links = post.links().delivery();
         List<Kept> posted = new ArrayList<>();
         for (Envelope one : sent) {

@@ -6,7 +6,7 @@ import java.util.function.BiFunction;
  * The way of every message: encode, forge, count, deliver, merge. There are two payloads. {@link DenseRows} go to all
  * neighbours and stay one array, so that mixing is one product; {@link Envelopes} each have one receiver.
  */
-public final class Pipeline {
+final class Pipeline {
     private Pipeline() {}
 
     /**

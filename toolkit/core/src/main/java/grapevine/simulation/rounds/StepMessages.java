@@ -47,7 +47,7 @@ import java.util.stream.IntStream;
  * The calls with which an algorithm sends in one step. It checks them, takes out the local layers, and hands the rest to
  * the step's {@link Network}. {@code relativeTo} and {@code named} give views with another declaration.
  */
-public final class StepMessages implements Messages, Relaying {
+final class StepMessages implements Messages, Relaying {
     final Step step;
     final MessageSpec spec;
     private final RunPlan plan;

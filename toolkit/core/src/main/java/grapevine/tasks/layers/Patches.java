@@ -6,7 +6,7 @@ import grapevine.machine.vector.Matrix;
  * The windows that a convolution or a pooling slides over images. They are unfolded into a matrix (im2col) with a row
  * for each channel and place in the window, and a column for each output pixel and example.
  */
-public record Patches(int channels, Axis vertical, Axis horizontal) {
+record Patches(int channels, Axis vertical, Axis horizontal) {
     /**
      * How the window moves in one direction.
      *

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * @param epsilon at the plan's end, with all that was spent before
  * @param lastRound how many rounds are done when the site reaches its limit, or the plan its end
  */
-public record EpsilonForecast(double samplingRate, long gradients, double epsilon, int lastRound) {
+record EpsilonForecast(double samplingRate, long gradients, double epsilon, int lastRound) {
     private static final int TRIED = 3; // rounds
 
     /** Tries the first rounds of a private plan. Nothing of them is sent or kept. */

@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** The process of one peer on this machine. It ends as soon as its observer does, which holds its standard input. */
-public final class LocalPeer {
+final class LocalPeer {
     /** The exit status of a peer that has written why it gives up. */
     static final int GAVE_UP = 3;
 
