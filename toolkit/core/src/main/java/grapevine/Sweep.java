@@ -253,7 +253,7 @@ public final class Sweep extends Facade<SweepSettings> {
     /**
      * The same for a sweep without settings.
      *
-     * <p>The sweep warns if a run leaves more than a tenth of the bytes unspent.
+     * <p>The sweep warns if the rounds end with over a tenth of the bytes left, or the bytes pay for no round.
      */
     public Sweep untilBytes(double bytes) {
         require(

@@ -1,15 +1,21 @@
 package grapevine;
 
 import static grapevine.fixtures.StandardError.warningsOf;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.algorithms.LocalOnly;
 import grapevine.charts.Chart;
 import grapevine.core.Metric;
 import grapevine.tasks.Quadratic;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Results say what they show, and warn where a reader would draw a wrong conclusion. */
 class SweepReadingTest {
@@ -42,7 +48,25 @@ class SweepReadingTest {
     }
 
     @Test
-    void soDoesAClaim() {
+    void aSweepWarnsIfTheBytesDoNotPayForOneRound() {
+        assertEquals(
+                List.of("SGD, seed 0 (and 1 more): its first round costs more than the bytes of untilBytes, so its"
+                        + " scores are those of untrained models."),
+                warningsOf(() -> sweep().untilBytes(40).run(3)));
+    }
+
+    @Test
+    void aSweepLeavesAFileAloneThatIsNoText(@TempDir Path folder) throws IOException {
+        byte[] bytes = {'P', 'K', 3, 4, (byte) 0xff};
+        Path file = Files.write(folder.resolve("x.run"), bytes);
+        Exception refusal = assertThrows(IllegalArgumentException.class, () -> sweep().saveTo(file.toString())
+                .run(1));
+        assertTrue(refusal.getMessage().endsWith("which is damaged or something else"), refusal.getMessage());
+        assertArrayEquals(bytes, Files.readAllBytes(file));
+    }
+
+    @Test
+    void aClaimWarnsIfTheRoundsEndBeforeTheBytesAreSpent() {
         Contender rival = Contender.of("long", RING, 20).untilBytes(480);
         Claim claim = Claim.that("short is better")
                 .system(Contender.of("short", RING, 3).untilBytes(480))

@@ -58,7 +58,7 @@ final class PublicNames {
                 try (Stream<Path> files = Files.walk(folder)) {
                     files.filter(file -> folder.relativize(file)
                                     .toString()
-                                    .matches("grapevine.(?!base.|lab.)(\\w+\\W)?[\\w-]+\\.java"))
+                                    .matches("grapevine.(?!base.|lab.|internal.)(\\w+\\W)?[\\w-]+\\.java"))
                             .forEach(sources::add);
                 }
         }

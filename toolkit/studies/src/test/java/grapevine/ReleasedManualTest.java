@@ -107,9 +107,9 @@ class ReleasedManualTest {
 
     @Test
     void publicNamesIncludeInheritedAndImplicitMembersButNoHiddenOnes(@TempDir Path root) throws IOException {
-        Path sources = Files.createDirectories(root.resolve("toolkit/core/src/main/java/internal"))
+        Path sources = Files.createDirectories(root.resolve("toolkit/core/src/main/java/grapevine/lab"))
                 .getParent();
-        Files.writeString(sources.resolve("internal/Lock.java"), "public class Lock {}");
+        Files.writeString(sources.resolve("lab/Lock.java"), "public class Lock {}");
         Files.writeString(
                 sources.resolve("Cart.java"),
                 """

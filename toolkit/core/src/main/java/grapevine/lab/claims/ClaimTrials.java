@@ -5,6 +5,7 @@ import static grapevine.base.Records.require;
 import grapevine.base.Notice;
 import grapevine.base.Quoted;
 import grapevine.core.Subject;
+import grapevine.core.text.NumberText;
 import grapevine.lab.claims.ClaimScores.Side;
 import grapevine.lab.keys.StoredKey;
 import grapevine.lab.report.FailedTraining;
@@ -392,8 +393,9 @@ public final class ClaimTrials implements Trials.Group {
         }
         if (!reported(done.contender()).stream().allMatch(known::containsKey)) return;
         Side side = side(ClaimRole.SYSTEM, done.contender());
-        System.out.println(done.contender() + ": " + claim.seeds().size() + " seeds done"
-                + (side.tried().isEmpty() ? "" : ", " + side.tuned()));
+        System.out.println(
+                done.contender() + ": " + NumberText.count(claim.seeds().size(), "seed") + " done"
+                        + (side.tried().isEmpty() ? "" : ", " + side.tuned()));
     }
 
     private Side report(ClaimRole role, ContenderSettings contender) {

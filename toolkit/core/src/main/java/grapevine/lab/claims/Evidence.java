@@ -114,12 +114,12 @@ public final class Evidence {
     }
 
     /** By how much the system may be worse, on the scale of {@link #lead}. */
-    double allowedLoss(ClaimRole other) {
+    public double allowedLoss(ClaimRole other) {
         return hasMargin(other) ? (data.ratios() ? Math.log1p(data.margin()) : data.margin()) : 0;
     }
 
     /** Whether the answer is open although the loss is known: its interval lies between 0 and twice the margin. */
-    boolean isAtMargin(ClaimRole other) {
+    public boolean isAtMargin(ClaimRole other) {
         ConfidenceInterval lead = lead(other);
         return answer(other) == ClaimAnswer.TOO_NOISY && lead.high() < 0 && lead.low() > -2 * allowedLoss(other);
     }
@@ -155,7 +155,7 @@ public final class Evidence {
                 : NEGLIGIBLE * Math.abs(score(other).mean());
     }
 
-    boolean hasMargin(ClaimRole other) {
+    public boolean hasMargin(ClaimRole other) {
         return data.margin() > 0 && (other == ClaimRole.RIVAL || (other == ClaimRole.CONTROL && data.controlIsRival()));
     }
 

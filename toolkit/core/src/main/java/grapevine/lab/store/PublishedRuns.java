@@ -405,7 +405,7 @@ public final class PublishedRuns {
     }
 
     /** Identifies the runs of earlier revisions in a file, whichever runs are added to it; empty if it has none. */
-    String earlierRuns(Path file) {
+    public String earlierRuns(Path file) {
         return files.keySet().stream()
                 .filter(entry -> entry.revision() < Corrections.REVISION
                         && files.get(entry).equals(file))

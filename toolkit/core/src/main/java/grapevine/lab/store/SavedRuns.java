@@ -11,6 +11,7 @@ import grapevine.lab.keys.StoredKey;
 import grapevine.lab.migration.OldKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -69,7 +70,7 @@ public final class SavedRuns {
                 saved.put(line.run, line.measured);
             }
             return saved;
-        } catch (JsonParseException | NullPointerException nonsense) {
+        } catch (JsonParseException | NullPointerException | CharacterCodingException nonsense) {
             throw damaged(nonsense);
         } catch (IOException e) {
             throw new UncheckedIOException("saveTo(path) needs a file that can be read, got " + file + ": " + e, e);

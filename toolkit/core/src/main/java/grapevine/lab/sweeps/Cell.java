@@ -279,12 +279,19 @@ final class Cell implements Trials.Group {
         scores.runs.forEach((seed, history) -> setup.failedTraining(seed)
                 .warning(history)
                 .filter(any -> !"".equals(finished.get(nameOf(seed)).result().warning()))
-                .or(() -> history.last().round() < best().rounds()
-                        ? Optional.empty()
-                        : Job.unspent((double) history.last().bytes(), own.budget(), best().rounds()))
+                .or(() -> unspent(history))
                 .ifPresent(warning -> found.put(seed, warning)));
         warned = !found.isEmpty();
         return FailedTraining.summary(name, found);
+    }
+
+    private Optional<String> unspent(History history) {
+        int reached = history.last().round();
+        if (reached >= best().rounds())
+            return Job.unspent((double) history.last().bytes(), own.budget(), best().rounds());
+        if (reached > 0 || own.budget() == Job.UNLIMITED) return Optional.empty();
+        return Optional.of("its first round costs more than the bytes of untilBytes, so its scores are those of"
+                + " untrained models.");
     }
 
     private boolean take(Ready run, Function<Job, RunResult> source) {

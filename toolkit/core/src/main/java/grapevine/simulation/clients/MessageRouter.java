@@ -13,6 +13,7 @@ import grapevine.machine.Windows;
 import grapevine.simulation.cost.Overlap;
 import grapevine.simulation.cost.Traffic;
 import grapevine.simulation.cost.Transfer;
+import grapevine.simulation.links.FaultDraws;
 import grapevine.simulation.local.ClientMemory;
 import grapevine.simulation.local.LocalStep;
 import grapevine.simulation.local.SharedWeights;
@@ -143,7 +144,7 @@ final class MessageRouter {
                         && (!plan.hasOwnServer() || !uploads.sentBy(client).isEmpty()),
                 "arrived(name) needs the name of its upload from an earlier phase of this round, got \""
                         + Quoted.of(String.valueOf(name)) + '"');
-        if (plan.channel().drop() > 0 && plan.hasOwnServer())
+        if (FaultDraws.losesMessages(plan.channel()) && plan.hasOwnServer())
             network.traffic()
                     .ifPresent(traffic -> traffic.acknowledge(Objects.requireNonNull(uploadCalls.get(name)), true));
         return uploads.inbox().apply(Message.SERVER).stream().anyMatch(one -> one.sender() == client);

@@ -36,6 +36,11 @@ public final class FaultDraws {
         return channel.drop(0);
     }
 
+    /** Whether {@link #drops} can lose a message on this channel. */
+    public static boolean losesMessages(Channel channel) {
+        return channel.drop() > 0;
+    }
+
     /** The same faults, drawn from the first message again. */
     FaultDraws again() {
         return new FaultDraws(channel, streams, phase, streams.of("loss", path), path);

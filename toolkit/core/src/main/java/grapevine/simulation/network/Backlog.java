@@ -8,6 +8,7 @@ import grapevine.checkpoint.parts.SavedNetwork.Use;
 import grapevine.graph.Topology;
 import grapevine.simulation.cost.Transfer;
 import grapevine.simulation.links.Delivery;
+import grapevine.simulation.links.FaultDraws;
 import grapevine.simulation.plan.RoundNetwork;
 import grapevine.simulation.plan.RunPlan;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ record Backlog(Exchange exchange, MessageId id, long full) {
     /** Whether messages can be dropped or damaged. */
     private boolean lossy() {
         Channel channel = exchange.plan.channel();
-        return channel.drop() > 0 || channel.flipBits() > 0 || channel.corrupt() > 0;
+        return FaultDraws.losesMessages(channel) || channel.flipBits() > 0 || channel.corrupt() > 0;
     }
 
     /** False if all neighbours are known to have all earlier messages. */

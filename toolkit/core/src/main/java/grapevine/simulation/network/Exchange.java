@@ -11,6 +11,7 @@ import grapevine.core.Messages.Message;
 import grapevine.simulation.cost.Traffic;
 import grapevine.simulation.cost.Transfer;
 import grapevine.simulation.links.Delivery;
+import grapevine.simulation.links.FaultDraws;
 import grapevine.simulation.links.Links;
 import grapevine.simulation.links.Post;
 import grapevine.simulation.links.RoundOutcome;
@@ -268,7 +269,7 @@ public final class Exchange implements Network {
 
     /** The senders of the last uploads learn whether these have arrived, which costs nothing if none can be dropped. */
     public void acknowledgeLast(boolean asked) {
-        if (plan.channel().drop() > 0 && hasUploaded()) traffic.acknowledge(lastUpload, asked);
+        if (FaultDraws.losesMessages(plan.channel()) && hasUploaded()) traffic.acknowledge(lastUpload, asked);
     }
 
     @Override

@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
  * activation functions, pooling and flattening, is computed by the block itself. It must treat all units alike, which
  * is tested once with a random model.
  */
-final class LayerChain implements HiddenLayers {
+public final class LayerChain implements HiddenLayers {
     private static final float EPSILON = 1e-5f; // of batch normalisation
     private static final double TOLERANCE = 1e-3;
     private static final int TEST_EXAMPLES = 4;

@@ -25,7 +25,7 @@ import org.apache.commons.math3.util.MathArrays;
  * The descriptions in one column of the timings. Any description becomes a vector: the logarithms of those {@link
  * Quantities} that the column has, and its embedding.
  */
-final class Descriptions {
+public final class Descriptions {
     private static final int COMPONENTS = 16, THRESHOLDS = 15, QUANTITIES = 32;
     private static final int SAMPLE = 200; // descriptions that give the components
     private static final double ROUNDING = 1e-6;
