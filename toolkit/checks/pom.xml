@@ -14,15 +14,14 @@
 
   <dependencies>
     <dependency>
-      <!-- The last version that runs on JDK 17. -->
       <groupId>com.google.errorprone</groupId>
       <artifactId>error_prone_core</artifactId>
-      <version>2.42.0</version>
+      <version>2.54.0</version>
     </dependency>
     <dependency>
       <groupId>com.uber.nullaway</groupId>
       <artifactId>nullaway</artifactId>
-      <version>0.12.15</version>
+      <version>0.14.4</version>
     </dependency>
   </dependencies>
 </project>

@@ -25,13 +25,13 @@
     <dependency>
       <groupId>net.java.dev.jna</groupId>
       <artifactId>jna</artifactId>
-      <version>5.17.0</version>
+      <version>5.19.1</version>
     </dependency>
     <dependency>
       <!-- Asks for the same version of jna as above. -->
       <groupId>com.github.oshi</groupId>
       <artifactId>oshi-core</artifactId>
-      <version>6.8.3</version>
+      <version>7.9.2</version>
     </dependency>
     <dependency>
       <groupId>ai.djl.mxnet</groupId>
@@ -138,19 +138,19 @@
       <!-- The same version as fastexcel-reader asks for. -->
       <groupId>com.fasterxml</groupId>
       <artifactId>aalto-xml</artifactId>
-      <version>1.4.0</version>
+      <version>1.5.0</version>
     </dependency>
     <dependency>
       <!-- Encodings of texts. The same version as Tablesaw asks for. -->
       <groupId>com.ibm.icu</groupId>
       <artifactId>icu4j</artifactId>
-      <version>74.2</version>
+      <version>79.1</version>
     </dependency>
     <dependency>
       <!-- The entities in GML. The same version as Tablesaw's charts ask for. -->
       <groupId>org.unbescape</groupId>
       <artifactId>unbescape</artifactId>
-      <version>1.1.6.RELEASE</version>
+      <version>1.1.8.RELEASE</version>
     </dependency>
     <dependency>
       <groupId>org.apache.commons</groupId>
@@ -161,12 +161,12 @@
       <!-- The same version as commons-compress asks for; so with commons-codec. -->
       <groupId>commons-io</groupId>
       <artifactId>commons-io</artifactId>
-      <version>2.20.0</version>
+      <version>2.22.0</version>
     </dependency>
     <dependency>
       <groupId>commons-codec</groupId>
       <artifactId>commons-codec</artifactId>
-      <version>1.19.0</version>
+      <version>1.23.0</version>
     </dependency>
     <dependency>
       <groupId>org.apache.commons</groupId>
@@ -176,12 +176,12 @@
     <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-rng-sampling</artifactId>
-      <version>1.6</version>
+      <version>1.7</version>
     </dependency>
     <dependency>
       <groupId>org.ejml</groupId>
       <artifactId>ejml-ddense</artifactId>
-      <version>0.44.0</version>
+      <version>0.46.1</version>
     </dependency>
     <dependency>
       <!-- ARPACK, LAPACK and BLAS in Java. -->
@@ -287,7 +287,7 @@
                 <artifactItem>
                   <groupId>net.sf.jasperreports</groupId>
                   <artifactId>jasperreports-fonts</artifactId>
-                  <version>7.0.8</version>
+                  <version>7.1.1</version>
                   <includes>**/dejavu/DejaVuSans.ttf,**/dejavu/LICENSE</includes>
                   <fileMappers>
                     <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
@@ -331,7 +331,7 @@
         <dependency>
           <groupId>org.duckdb</groupId>
           <artifactId>duckdb_jdbc</artifactId>
-          <version>1.5.6.0</version>
+          <version>2.0.1.0</version>
           <scope>test</scope>
         </dependency>
       </dependencies>

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import grapevine.data.Source;
 import grapevine.fixtures.NotebookCells;
@@ -133,7 +132,6 @@ class StoredCodeHashTest {
             """)
     void runsUnderAnOldHashAreReusedAndStoredUnderTodays(
             String scripts, String typed, int corrected, String folders, @TempDir Path folder) throws IOException {
-        assumeTrue(Runtime.version().feature() == 17, "needs Java 17: the files hold hashes of its compiler's code");
         try (StoredCells cells = new StoredCells(scripts.split(" "))) {
             Sweep sweep = cells.value(Sweep.class, typed);
             Path today = folder.resolve("today.json"), published = folder.resolve("today.csv");

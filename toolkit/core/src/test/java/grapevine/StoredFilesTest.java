@@ -192,8 +192,7 @@ class StoredFilesTest {
         String notes = notes(() -> value.add(
                 scripts.isEmpty() ? call.get() : NOTEBOOKS.get(scripts).call(call)));
         assertFalse(notes.contains("The data have changed"), notes);
-        boolean sameCompiler = Runtime.version().feature() == 17; // on which the older hashes of code depend
-        if (sameCompiler && !scripts.isEmpty()) assertFalse(notes.contains("has changed since"), notes);
+        if (!scripts.isEmpty()) assertFalse(notes.contains("has changed since"), notes);
         return new Opened<>(value.get(0), notes);
     }
 

@@ -4,7 +4,6 @@ import static grapevine.fixtures.StandardError.warningsOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import grapevine.fixtures.NotebookCells;
 import grapevine.fixtures.StoredFiles;
@@ -35,7 +34,6 @@ class StoredIdentityTest {
 
     @BeforeAll
     static void begin() throws IOException {
-        assumeTrue(Runtime.version().feature() == 17, "needs Java 17: the files hold hashes of its compiler's code");
         cells = new NotebookCells();
         cells.run(Files.readString(StoredFiles.file("scripts", "0.6.0-identity-cell.jsh")));
     }

@@ -191,8 +191,7 @@ class StoredOnWindowsTest {
             cells.run("import java.nio.file.Path;\nPath file = " + path + ";\n" + code);
             cells.run("System.getProperties().put(\"reader\", Reader.class);");
             Class<?> type = (Class<?>) System.getProperties().remove("reader");
-            if (Runtime.version().feature() == 17 && !code.contains("\r"))
-                assertTrue(OldKeys.isHashOf(type, "d33826ba56febc2652fe0539"));
+            if (!code.contains("\r")) assertTrue(OldKeys.isHashOf(type, "d33826ba56febc2652fe0539"));
             return CodeHash.of(type).orElseThrow();
         }
     }

@@ -2,7 +2,6 @@ package grapevine.charts;
 
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.nio.charset.Charset;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -113,8 +112,8 @@ final class ScriptProgress {
     /** Replaces the standard streams by ones that tell before they write. */
     private final class Streams {
         private final PrintStream out = System.out, err = System.err;
-        private final PrintStream watchedOut = watch(out, "stdout", ScriptProgress.this::beforeOutput);
-        private final PrintStream watchedErr = watch(err, "stderr", ScriptProgress.this::release);
+        private final PrintStream watchedOut = watch(out, ScriptProgress.this::beforeOutput);
+        private final PrintStream watchedErr = watch(err, ScriptProgress.this::release);
         private final Terminal terminal = Terminal.on(err);
         private final String statement;
 
@@ -131,7 +130,7 @@ final class ScriptProgress {
         }
     }
 
-    private static PrintStream watch(PrintStream stream, String name, Runnable before) {
+    private static PrintStream watch(PrintStream stream, Runnable before) {
         OutputStream telling = new OutputStream() {
             @Override
             public void write(int value) {
@@ -149,9 +148,6 @@ final class ScriptProgress {
                 stream.flush();
             }
         };
-        // Java 17 cannot ask a stream for its encoding.
-        String encoding = System.getProperty(name + ".encoding", System.getProperty("sun." + name + ".encoding"));
-        boolean known = encoding != null && Charset.isSupported(encoding);
-        return new PrintStream(telling, true, known ? Charset.forName(encoding) : Charset.defaultCharset());
+        return new PrintStream(telling, true, stream.charset());
     }
 }

@@ -216,7 +216,7 @@ class SavedFileTest {
 
     private static long allocated() {
         return ((com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean())
-                .getThreadAllocatedBytes(Thread.currentThread().getId());
+                .getThreadAllocatedBytes(Thread.currentThread().threadId());
     }
 
     @Test

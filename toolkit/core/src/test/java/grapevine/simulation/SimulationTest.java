@@ -152,15 +152,15 @@ class SimulationTest {
             task.before = () -> {
                 if (++steps[0] != 5) return;
                 Thread.currentThread().interrupt();
-                throw new ThreadDeath();
+                throw new StackOverflowError();
             };
             loop.run(10, t -> {});
             assertTrue(Thread.interrupted(), "the thread stays interrupted");
             assertEquals(4, loop.round());
             task.before = () -> {
-                throw new ThreadDeath();
+                throw new StackOverflowError();
             };
-            assertThrows(ThreadDeath.class, () -> loop.run(1, t -> {}));
+            assertThrows(StackOverflowError.class, () -> loop.run(1, t -> {}));
         }
     }
 

@@ -64,7 +64,7 @@ public final class Cancellation {
             cleanups.clear();
         }
         this.cell = cell;
-        firstOwn = new Thread().getId();
+        firstOwn = new Thread().threadId();
     }
 
     /** Throws {@link Cancelled} on every thread that works for the cell, at its next check. */
@@ -115,7 +115,7 @@ public final class Cancellation {
 
     private boolean worksForCell(Thread thread) {
         return thread == cell
-                || thread.getId() >= firstOwn
+                || thread.threadId() >= firstOwn
                 || thread instanceof ForkJoinWorkerThread worker && worker.getPool() == ForkJoinPool.commonPool();
     }
 

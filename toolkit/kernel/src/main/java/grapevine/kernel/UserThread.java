@@ -9,8 +9,8 @@ import java.util.concurrent.Callable;
  * The thread on which the user's code runs. All cells share it, so a thread-local set in one is there in the next.
  *
  * <p>An interrupt sets the thread's interrupt flag, which ends waiting, and cancels the cell, which ends the cell's own
- * code within milliseconds. Some library code reacts to neither. After {@link #GRACE} the thread is stopped, if this
- * version of Java still can; if it does not die even then, it is left behind and the next cell gets a new thread.
+ * code within milliseconds. Some library code reacts to neither. After {@link #GRACE} the thread is left behind, since
+ * Java cannot stop it, and the next cell gets a new one.
  */
 final class UserThread {
 
@@ -19,9 +19,6 @@ final class UserThread {
 
     /** How long an interrupted thread may go on initialising a class. */
     static final Duration PATIENCE = Duration.ofSeconds(10);
-
-    /** How long a stopped thread has to die before it is left behind. */
-    static final Duration LAST_WORDS = Duration.ofSeconds(2);
 
     private static final long LOOK_MILLIS = 20;
     private static final long REMINDER_NANOS = 50_000_000;
@@ -197,8 +194,6 @@ final class UserThread {
     private <T> T stop(Outcome<T> outcome) throws Throwable {
         Thread thread = retire();
         StackTraceElement[] place = thread.getStackTrace();
-        boolean stopped = !initialises(place) && hardStop(thread);
-        if (stopped) thread.join(LAST_WORDS.toMillis());
         if (outcome.isValue()) return outcome.get();
         throw new Stopped(thread.isAlive(), place);
     }
@@ -210,16 +205,6 @@ final class UserThread {
         lane = null;
         started = false; // a second interrupt would reach no one
         return thread;
-    }
-
-    @SuppressWarnings({"deprecation", "removal"})
-    private static boolean hardStop(Thread thread) {
-        try {
-            thread.stop();
-            return true;
-        } catch (UnsupportedOperationException | NoSuchMethodError e) {
-            return false; // since Java 20 no thread can be stopped from outside; later versions removed the method
-        }
     }
 
     private static long age(long since) {

@@ -16,7 +16,7 @@ class HousekeeperTest {
         aStatement(housekeeper);
         Thread thread = Thread.getAllStackTraces().keySet().stream()
                 .filter(t -> t.getName().equals("housekeeper"))
-                .reduce((one, other) -> one.getId() > other.getId() ? one : other)
+                .reduce((one, other) -> one.threadId() > other.threadId() ? one : other)
                 .orElseThrow();
         Memory.untilWaiting(thread);
         long before = Memory.takenBy(thread);

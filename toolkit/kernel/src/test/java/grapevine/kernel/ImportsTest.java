@@ -1,7 +1,6 @@
 package grapevine.kernel;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import grapevine.kernel.internal.jshell.Failure;
 import grapevine.kernel.internal.jshell.Imports;
@@ -69,7 +68,6 @@ class ImportsTest {
 
     @Test
     void methodsOfOneNameFindTheirVariablesWhenOneCallsAnother() {
-        assumeTrue(Runtime.version().feature() >= 25, "JShell of Java 17 lets none call another");
         value("int one = 1; int two = 2;");
         value("int add(int x) { return x + one; }");
         value("int add(int x, int y) { return add(x) + add(y) + two; }");

@@ -11,7 +11,7 @@ final class Memory {
 
     /** The bytes that a thread has asked of the heap since it began. */
     static long takenBy(Thread thread) {
-        return THREADS.getThreadAllocatedBytes(thread.getId());
+        return THREADS.getThreadAllocatedBytes(thread.threadId());
     }
 
     /** Until the thread waits for something to do. */

@@ -109,6 +109,10 @@ public final class SparkCluster implements Cluster {
                         "Cluster.spark(master) needs a Spark master that answers and can start processes, got "
                                 + master,
                         e);
+            if (e.getCause().getMessage().contains(UnsupportedClassVersionError.class.getName()))
+                throw new IllegalStateException(
+                        "on(cluster) needs Java 25 or later on the workers, got an older one; install it there and set JAVA_HOME",
+                        e);
             throw new IllegalStateException(
                     "on(cluster) needs processes that survive a run, got \""
                             + e.getCause().getMessage().lines().findFirst().orElse("")

@@ -39,9 +39,7 @@ class StandaloneClusterTest {
             var there = own.saveTo("own.json").on(Cluster.spark("MASTER")).run(3);
             System.out.println("as here: " + numbers(there).equals(numbers(own.run(3))));
             System.out.println("computed again: " + own.saveTo("own.json").run(3).computed());
-            try { newer.on(Cluster.spark("MASTER")).run(3); } catch (IllegalArgumentException e) { System.out.println(e.getMessage()); }
             own.seeds(0, 1).on(Cluster.file("own.jobs")).run(3);
-            newer.on(Cluster.file("newer.jobs")).run(3);
             """;
     private static final String TAKE =
             """
@@ -77,35 +75,31 @@ class StandaloneClusterTest {
     }
 
     @Test
-    void cellsOfJava25RunOnJava17OrAreRefusedOnceAndWorkersKeepOnlyLogs() throws Exception {
-        Path old = jdk(17), recent = jdk(25), kernel = Path.of("../../build/lib/grapevine-kernel.jar");
+    void workersWithAnOlderJavaAreRefused() throws Exception {
+        String said = finish(1, "driver", THIS_JDK, getClass().getName(), startCluster(jdk(17), 1));
+        assertTrue(said.contains("on(cluster) needs Java 25 or later on the workers, got an older one"), said);
+    }
+
+    @Test
+    void cellsRunOnWorkersAndInJobsAndWorkersKeepOnlyLogs() throws Exception {
+        Path kernel = Path.of("../../build/lib/grapevine-kernel.jar");
         assumeTrue(Files.exists(kernel), "it needs the kernel, which ./lab setup builds");
-        String master = startCluster(old, 2);
+        String master = startCluster(THIS_JDK, 2);
         driver.removeIf(jar -> jar.contains("log4j-slf4j")); // the kernel has its own log
         driver.add(kernel.toAbsolutePath().toString());
         driver.add(Path.of("../kernel/target/lib").toAbsolutePath() + "/*");
-        String code = Files.readString(Path.of("src/test/resources/later-java.jsh"));
+        String code = Files.readString(Path.of("src/test/resources/cells.jsh"));
         Files.writeString(home.resolve("send.jsh"), code + SEND.replace("MASTER", master));
         Files.writeString(home.resolve("take.jsh"), code + TAKE);
-        String said = finish(0, "send", recent, "grapevine.kernel.Exec", "send.jsh");
-        String refusal = " needs Java 21 or later on %s, got 17, since Newer.factor uses List.getFirst and kind uses a"
-                + " switch with patterns; install it there and set JAVA_HOME, or rewrite this code for Java 17";
-        for (String line : List.of(
-                "as here: true",
-                "computed again: 0",
-                "on(cluster)" + refusal.formatted("the workers"),
-                "The jobs need Java 21 or later, since Newer.factor uses List.getFirst and kind uses a switch with patterns."))
+        String said = finish(0, "send", THIS_JDK, "grapevine.kernel.Exec", "send.jsh");
+        for (String line : List.of("as here: true", "computed again: 0"))
             assertEquals(1, said.lines().filter(line::equals).count(), line + " in " + said);
         assertFalse(said.contains("WARNING"), said);
 
-        assertEquals("", finish(0, "job", old, "grapevine.commands.JobCommand", "own.jobs", "0"));
-        assertEquals("", finish(0, "job", recent, "grapevine.commands.JobCommand", "own.jobs", "1"));
-        assertEquals(
-                "job 0" + refusal.formatted("this machine"),
-                finish(2, "job", old, "grapevine.commands.JobCommand", "newer.jobs", "0")
-                        .strip());
+        for (String job : List.of("0", "1"))
+            assertEquals("", finish(0, "job", THIS_JDK, "grapevine.commands.JobCommand", "own.jobs", job));
         assertTrue(
-                finish(0, "take", recent, "grapevine.kernel.Exec", "take.jsh").contains("as here: true"));
+                finish(0, "take", THIS_JDK, "grapevine.kernel.Exec", "take.jsh").contains("as here: true"));
 
         for (Process worker : started)
             for (ProcessHandle executor : worker.descendants().toList())
@@ -117,7 +111,7 @@ class StandaloneClusterTest {
         }
     }
 
-    /** The JDK that a variable such as JAVA_HOME_25 names, or one that Linux has installed. */
+    /** The JDK that a variable such as JAVA_HOME_17 names, or one that Linux has installed. */
     private static Path jdk(int version) throws IOException {
         Stream<Path> named = System.getenv().entrySet().stream()
                 .filter(variable -> variable.getKey().matches("JAVA_HOME_" + version + "(_\\w+)?"))

@@ -141,7 +141,7 @@ final class NpyReader {
             case "i2" -> bytes.getShort();
             case "i4" -> bytes.getInt();
             case "i8" -> (double) bytes.getLong();
-            case "f2" -> Float16.toFloat(bytes.getShort());
+            case "f2" -> Float.float16ToFloat(bytes.getShort());
             case "f4" -> bytes.getFloat();
             case "f8" -> bytes.getDouble();
             default -> throw error("numbers", "strings");

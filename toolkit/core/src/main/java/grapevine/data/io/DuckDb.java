@@ -18,7 +18,7 @@ import java.util.Properties;
  */
 public final class DuckDb {
     /** The tests use the same version, from the module's pom. */
-    public static final String COORDINATES = "org.duckdb:duckdb_jdbc:1.5.6.0";
+    public static final String COORDINATES = "org.duckdb:duckdb_jdbc:2.0.1.0";
 
     private static final String DRIVER = "org.duckdb.DuckDBDriver";
     private static final long LEAST_MEMORY = 64 << 20;

@@ -1,6 +1,5 @@
 package grapevine.inference.safetensors;
 
-import grapevine.data.formats.Float16;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
@@ -26,7 +25,7 @@ enum FloatType {
         return switch (this) {
             case F64 -> (float) data.getDouble();
             case F32 -> data.getFloat();
-            case F16 -> Float16.toFloat(data.getShort());
+            case F16 -> Float.float16ToFloat(data.getShort());
             case BF16 -> Float.intBitsToFloat(data.getShort() << 16);
         };
     }

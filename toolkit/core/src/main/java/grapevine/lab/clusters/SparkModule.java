@@ -2,6 +2,7 @@ package grapevine.lab.clusters;
 
 import java.lang.reflect.InvocationTargetException;
 import java.net.MalformedURLException;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 
@@ -15,7 +16,11 @@ public final class SparkModule {
         URL toolkit = cluster.getProtectionDomain().getCodeSource().getLocation();
         try {
             Class.forName("org.apache.spark.SparkContext", false, cells);
-            URL[] beside = {new URL(toolkit, "grapevine-spark.jar")}; // in a program, it is on the class path
+            URL[] beside = {
+                URI.create(toolkit.toExternalForm())
+                        .resolve("grapevine-spark.jar")
+                        .toURL()
+            }; // in a program, it is on the class path
             return cluster.cast(new URLClassLoader("spark", beside, cells)
                     .loadClass("grapevine.spark.SparkCluster")
                     .getConstructor(String.class)

@@ -17,22 +17,16 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.Remapper;
-import org.objectweb.asm.commons.SimpleRemapper;
 
 /**
- * What code from cells needs of Java. The instructions of class files have not changed since Java 17, and new syntax
+ * What code from cells needs of Java. The instructions of class files have not changed since Java 25, and new syntax
  * either becomes old instructions or calls new classes. So the code runs on every version that has all the classes and
  * members to which it refers, once its class files name that version.
  *
  * @param uses phrases such as "Mine.round uses List.getFirst", each with the first version that allows it
  */
 public record JavaNeeds(Map<String, Integer> uses) {
-    private static final int OLDEST = 17, MOST_NAMED = 5;
-    private static final String PATTERN_SWITCH = "java/lang/runtime/SwitchBootstraps";
-
-    /** Since Java 21, a switch or a record pattern throws the first if it fails. The second has the same constructor. */
-    private static final String MATCH_EXCEPTION = "java/lang/MatchException",
-            INSTEAD_OF_MATCH = "java/lang/IllegalStateException";
+    private static final int OLDEST = 25, MOST_NAMED = 5;
 
     /** A reference in the code of a user to a class, or to one of its members. */
     private record Use(String user, String owner, String name, String descriptor) {
@@ -41,7 +35,6 @@ public record JavaNeeds(Map<String, Integer> uses) {
         }
 
         String text(JavaApi oldest) {
-            if (owner.equals(PATTERN_SWITCH)) return user + " uses a switch with patterns";
             String type = owner.substring(owner.lastIndexOf('/') + 1).replace('$', '.');
             if (!oldest.has(owner))
                 return user + " uses " + type + (JavaApi.isOfJdk(owner) ? "" : ", as it was compiled");
@@ -149,7 +142,7 @@ public record JavaNeeds(Map<String, Integer> uses) {
         Set<Use> uses = new LinkedHashSet<>();
         cells.forEach((name, code) ->
                 new ClassReader(code).accept(new UseFinder(name, uses).visitor(), ClassReader.SKIP_DEBUG));
-        uses.removeIf(use -> use.owner.equals(MATCH_EXCEPTION) || use.owner.startsWith("["));
+        uses.removeIf(use -> use.owner.startsWith("["));
         return uses;
     }
 
@@ -214,12 +207,7 @@ public record JavaNeeds(Map<String, Integer> uses) {
     }
 
     private static byte[] lowered(byte[] code) {
-        ClassWriter writer = new ClassWriter(0);
-        ClassVisitor rest = JavaApi.RUNNING >= 21
-                ? writer
-                : new ClassRemapper(writer, new SimpleRemapper(Opcodes.ASM9, MATCH_EXCEPTION, INSTEAD_OF_MATCH));
-        new ClassReader(code).accept(rest, 0);
-        byte[] lowered = writer.toByteArray();
+        byte[] lowered = code.clone();
         lowered[7] = (byte) (JavaApi.RUNNING + JavaApi.MAJOR_OFFSET);
         return lowered;
     }

@@ -58,14 +58,7 @@ public record MemoryLimit(double bytes, String source, boolean strict) {
 
     /** In a container, Java reports the container's memory and swap space. */
     private static MemoryLimit machine() {
-        OperatingSystemMXBean system;
-        try {
-            system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-        } catch (RuntimeException
-                | LinkageError
-                | InternalError unknown) { // early builds of Java 17 fail on some cgroups
-            return new MemoryLimit(Double.POSITIVE_INFINITY, "on this machine", false);
-        }
+        OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
         double total = (double) system.getTotalMemorySize() + Math.max(0, system.getTotalSwapSpaceSize());
         double addresses = addressSpace(Path.of("/proc/self/limits"));
         return addresses < total

@@ -2,8 +2,12 @@ package grapevine.machine.vector;
 
 import static org.objectweb.asm.Type.FLOAT_TYPE;
 import static org.objectweb.asm.Type.INT_TYPE;
+import static org.objectweb.asm.Type.LONG_TYPE;
+import static org.objectweb.asm.Type.VOID_TYPE;
 
+import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.GeneratorAdapter;
 import org.objectweb.asm.commons.Method;
@@ -35,11 +39,12 @@ sealed interface LaneCode {
     void apply(String function);
 
     /** Vectors of the largest size that the processor has. */
-    record Vectors(GeneratorAdapter code, VectorAccess access) implements LaneCode {
+    record Vectors(GeneratorAdapter code) implements LaneCode {
         private static final Type VECTOR = Type.getObjectType("jdk/incubator/vector/Vector");
-        static final Type FLOATS = Type.getObjectType("jdk/incubator/vector/FloatVector");
-        static final Type SPECIES = Type.getObjectType("jdk/incubator/vector/VectorSpecies");
+        private static final Type FLOATS = Type.getObjectType("jdk/incubator/vector/FloatVector");
+        private static final Type SPECIES = Type.getObjectType("jdk/incubator/vector/VectorSpecies");
         private static final Type MASK = Type.getObjectType("jdk/incubator/vector/VectorMask");
+        private static final Type SEGMENT = Type.getType(MemorySegment.class), ORDER = Type.getType(ByteOrder.class);
 
         @Override
         public int lanes() {
@@ -53,12 +58,12 @@ sealed interface LaneCode {
 
         @Override
         public Type memoryType() {
-            return access.memoryType();
+            return SEGMENT;
         }
 
         @Override
         public void memory(Type owner) {
-            access.memory(code);
+            code.getField(owner, "segment", SEGMENT);
         }
 
         @Override
@@ -70,12 +75,22 @@ sealed interface LaneCode {
 
         @Override
         public void load(Runnable address) {
-            access.load(code, address);
+            species(code);
+            inNativeOrder(address);
+            code.invokeStatic(FLOATS, method("fromMemorySegment", FLOATS, SPECIES, SEGMENT, LONG_TYPE, ORDER));
         }
 
         @Override
         public void store(Runnable address, int value) {
-            access.store(code, address, value);
+            code.loadLocal(value);
+            inNativeOrder(address);
+            code.invokeVirtual(FLOATS, method("intoMemorySegment", VOID_TYPE, SEGMENT, LONG_TYPE, ORDER));
+        }
+
+        private void inNativeOrder(Runnable address) {
+            address.run();
+            code.cast(INT_TYPE, LONG_TYPE);
+            code.getStatic(ORDER, ByteOrder.nativeOrder().toString(), ORDER);
         }
 
         @Override
@@ -104,7 +119,7 @@ sealed interface LaneCode {
         }
 
         /** Pushes the species of these vectors. */
-        static void species(GeneratorAdapter code) {
+        private static void species(GeneratorAdapter code) {
             code.getStatic(FLOATS, "SPECIES_PREFERRED", SPECIES);
         }
     }

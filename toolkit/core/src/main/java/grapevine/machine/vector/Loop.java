@@ -62,7 +62,6 @@ public final class Loop {
                 throw new IllegalStateException("Bug: the shapes of matrices do not fit");
         VectorLoop fast = compiled;
         if (fast != null) {
-            VectorApi.prepare(operands);
             try {
                 fast.run(rows, operands, scalars, first);
             } finally { // their memory is freed with them

@@ -86,7 +86,6 @@ final class LoopCompiler {
     private Matrix[] operands(int vectors, int rest) {
         Matrix[] operands = new Matrix[scratch.length];
         Arrays.setAll(operands, k -> scratch[k].view(0, ROWS, Math.max(1, vectors * VectorApi.lanes() + rest)));
-        VectorApi.prepare(operands);
         return operands;
     }
 

@@ -2,8 +2,8 @@ package grapevine.machine.vector;
 
 import ai.djl.ndarray.NDArray;
 import com.sun.jna.Native;
-import com.sun.jna.Pointer;
 import grapevine.machine.Windows;
+import java.lang.foreign.MemorySegment;
 import java.nio.Buffer;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -16,10 +16,6 @@ public final class Matrix {
     private static final int LINE = 64; // bytes
     private static final float[] ZEROS = new float[2048];
 
-    static { // Java 17 inlines the accesses to a buffer only once this class is loaded; later ones do not have it
-        Class.forName(Object.class.getModule(), "jdk.internal.access.foreign.MemorySegmentProxy");
-    }
-
     final Memory memory;
 
     /** In floats. The stride is the distance between the starts of two rows, and 0 if there is only one. */
@@ -30,14 +26,13 @@ public final class Matrix {
         final ByteBuffer bytes;
         final FloatBuffer floats;
         final long address;
-
-        /** What the Vector API reads from; null until it is needed. */
-        Object source;
+        final MemorySegment segment;
 
         Memory(ByteBuffer direct) {
             bytes = direct.order(ByteOrder.nativeOrder());
             floats = bytes.asFloatBuffer();
-            address = Pointer.nativeValue(Native.getDirectBufferPointer(bytes));
+            segment = MemorySegment.ofBuffer(bytes);
+            address = segment.address();
         }
     }
 

@@ -5,7 +5,7 @@ interface VectorLoop {
     /**
      * Computes the first rows.
      *
-     * @param operands {@linkplain VectorApi#prepare prepared}, all with the same number of columns
+     * @param operands all with the same number of columns
      * @param scalars the scalar argument k of row r is {@code scalars[k][first + r]}
      */
     void run(int rows, Matrix[] operands, float[][] scalars, int first);

@@ -2,7 +2,7 @@ package grapevine.machine.vector;
 
 import static org.objectweb.asm.Opcodes.ACC_FINAL;
 import static org.objectweb.asm.Opcodes.ACC_PUBLIC;
-import static org.objectweb.asm.Opcodes.V17;
+import static org.objectweb.asm.Opcodes.V25;
 import static org.objectweb.asm.Type.FLOAT_TYPE;
 import static org.objectweb.asm.Type.INT_TYPE;
 
@@ -15,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
-import java.util.stream.Stream;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.Type;
@@ -51,32 +50,23 @@ final class VectorLoopWriter {
 
     /** An object of a new class, which is unloaded with it. The Vector API must be {@link VectorApi#available}. */
     static VectorLoop generate(List<Instruction> instructions) throws ReflectiveOperationException {
-        return generate(instructions, VectorApi.access());
-    }
-
-    static VectorLoop generate(List<Instruction> instructions, VectorAccess access)
-            throws ReflectiveOperationException {
         ClassWriter file = new ClassWriter(ClassWriter.COMPUTE_FRAMES);
         String type = Type.getInternalName(VectorLoop.class);
-        String[] interfaces = Stream.concat(
-                        Stream.of(type), access.interfaces().stream().map(Type::getInternalName))
-                .toArray(String[]::new);
-        file.visit(V17, ACC_FINAL, type + instructions.size(), null, OBJECT.getInternalName(), interfaces);
-        access.implement(file);
+        file.visit(V25, ACC_FINAL, type + instructions.size(), null, OBJECT.getInternalName(), new String[] {type});
         GeneratorAdapter constructor = new GeneratorAdapter(ACC_PUBLIC, CONSTRUCTOR, null, null, file);
         constructor.loadThis();
         constructor.invokeConstructor(OBJECT, CONSTRUCTOR);
         constructor.returnValue();
         constructor.endMethod();
-        new VectorLoopWriter(instructions, new GeneratorAdapter(ACC_PUBLIC, RUN, null, null, file)).write(access);
+        new VectorLoopWriter(instructions, new GeneratorAdapter(ACC_PUBLIC, RUN, null, null, file)).write();
         Class<?> made = MethodHandles.lookup()
                 .defineHiddenClass(file.toByteArray(), true)
                 .lookupClass();
         return (VectorLoop) made.getConstructor().newInstance();
     }
 
-    private void write(VectorAccess access) {
-        LaneCode vectors = new LaneCode.Vectors(code, access), floats = new LaneCode.Floats(code);
+    private void write() {
+        LaneCode vectors = new LaneCode.Vectors(code), floats = new LaneCode.Floats(code);
         int columns = local(INT_TYPE, () -> field(0, "columns")), rows = local(INT_TYPE, () -> code.loadArg(ROWS));
         int whole = local(INT_TYPE, () -> {
             code.loadLocal(columns);

@@ -17,7 +17,7 @@ import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
-/** Code that another JDK has compiled. StandaloneClusterTest does the same with real compilers. */
+/** Code that another JDK has compiled. */
 class JavaNeedsTest {
     private static final String NAME = "REPL.$JShell$12B$Mine";
     private static final int HERE = JavaApi.RUNNING, NEXT = HERE + 1;
@@ -57,8 +57,8 @@ class JavaNeedsTest {
                         "Mine.round uses NDList.toArray", 11,
                         "Mine.round uses Stream.toList", 16,
                         "Mine.round uses HexFormat", 17,
-                        "Mine.round uses Experiment, as it was compiled", 17,
-                        "the experiment uses JavaNeedsTest, as it was compiled", 17),
+                        "Mine.round uses Experiment, as it was compiled", 25,
+                        "the experiment uses JavaNeedsTest, as it was compiled", 25),
                 needs.uses());
     }
 
@@ -81,7 +81,7 @@ class JavaNeedsTest {
     }
 
     @Test
-    void codeOfALaterCompilerRunsAndAFailedMatchStillThrows() throws ReflectiveOperationException {
+    void codeOfALaterCompilerRuns() throws ReflectiveOperationException {
         Map<String, byte[]> cells = cell(NEXT, code -> {
             code.visitTypeInsn(Opcodes.NEW, "java/lang/MatchException");
             code.visitInsn(Opcodes.DUP);
@@ -104,7 +104,7 @@ class JavaNeedsTest {
         var method = loader.define().getMethod("lambda$round$0");
         Throwable thrown = assertThrows(InvocationTargetException.class, () -> method.invoke(null))
                 .getCause();
-        assertEquals("no case", assertInstanceOf(RuntimeException.class, thrown).getMessage());
+        assertEquals("no case", assertInstanceOf(MatchException.class, thrown).getMessage());
     }
 
     @Test

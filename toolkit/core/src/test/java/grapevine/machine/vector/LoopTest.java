@@ -1,7 +1,6 @@
 package grapevine.machine.vector;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -98,7 +97,6 @@ class LoopTest {
         Matrix[] operands = IntStream.range(0, OPERANDS)
                 .mapToObj(k -> all.view(k * ROWS * STRIDE + k, k == OPERANDS - 1 ? 1 : ROWS, columns, STRIDE))
                 .toArray(Matrix[]::new);
-        VectorApi.prepare(operands);
         Workers.each(1, 1, job -> loop.run(ROWS, operands, SCALARS, 1));
         return all.toArray();
     }
@@ -110,17 +108,11 @@ class LoopTest {
         for (int k = 0; k < 3 * Operation.values().length; k++) {
             List<Instruction> body = body(k, k < Operation.values().length ? 1 : 2 + random.nextInt(12), random);
             int columns = k % 13 == 12 ? 2100 : 17 + random.nextInt(60);
-            for (VectorAccess access : List.of(VectorApi.access(), new CheckedAccess()))
-                assertArrayEquals(
-                        after(new LoopInterpreter(body)::run, columns),
-                        after(VectorLoopWriter.generate(body, access), columns),
-                        body.toString());
+            assertArrayEquals(
+                    after(new LoopInterpreter(body)::run, columns),
+                    after(VectorLoopWriter.generate(body), columns),
+                    body.toString());
         }
-    }
-
-    @Test
-    void java17ReadsVectorsWithoutChecks() {
-        assertEquals(Runtime.version().feature() == 17, VectorApi.access() instanceof UncheckedAccess);
     }
 
     @Test
@@ -147,7 +139,6 @@ class LoopTest {
             Matrix all = matrix(5, numbers);
             Matrix[] operands =
                     IntStream.range(0, 5).mapToObj(k -> all.rowRange(k, 1)).toArray(Matrix[]::new);
-            VectorApi.prepare(operands);
             loop.run(1, operands, SCALARS, 0);
             assertArrayEquals(expected, operands[4].toArray());
         }
