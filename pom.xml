@@ -116,10 +116,10 @@
         <scope>test</scope>
       </dependency>
       <dependency>
-        <!-- Tablesaw's own version calls sun.misc.Unsafe, of which JDK 24 and later warn -->
+        <!-- Tablesaw's own version calls sun.misc.Unsafe, of which Java warns. The latest major version lacks methods that Tablesaw calls. -->
         <groupId>io.github.classgraph</groupId>
         <artifactId>classgraph</artifactId>
-        <version>6.0.4</version>
+        <version>4.8.202</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>
