@@ -34,7 +34,7 @@ class KernelTest(jupyter_kernel_test.KernelTests):
     file_extension = ".jsh"
     code_hello_world = 'System.out.println("hello, world");'
     code_stderr = 'System.err.println("oops");'
-    completion_samples = [{"text": "Math.cei", "matches": {"ceil("}}, {"text": "zxcvbn"}]
+    completion_samples = [{"text": "Math.cbr", "matches": {"cbrt("}}, {"text": "zxcvbn"}]
     complete_code_samples = ["int a = 3;", "1 + 1", "void f() {}", "// nothing", 'String t = """\n  a\n  """;']
     incomplete_code_samples = ["for (int i = 0; i < 3; i++) {", "f(1,", "class A {", 'String t = """']
     invalid_code_samples = ["foo))", "int a = );"]

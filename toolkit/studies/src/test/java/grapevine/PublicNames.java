@@ -66,8 +66,7 @@ final class PublicNames {
     }
 
     boolean has(Mention mention) {
-        if (mention.type().isEmpty())
-            return members.values().stream().flatMap(List::stream).anyMatch(member -> member.fits(mention));
+        if (mention.type().isEmpty()) return types.stream().anyMatch(type -> offers(type, mention));
         return types.contains(mention.type()) && (mention.member().isEmpty() || offers(mention.type(), mention));
     }
 

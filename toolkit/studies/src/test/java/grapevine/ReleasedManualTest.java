@@ -114,6 +114,7 @@ class ReleasedManualTest {
                 sources.resolve("Cart.java"),
                 """
                 interface Base { default void add(int first, int... more) {} }
+                record Axle(int wheel) {}
                 public record Cart(int size) implements Base { void empty() {} }
                 """);
         PublicNames names = new PublicNames(root);
@@ -123,6 +124,7 @@ class ReleasedManualTest {
         assertFalse(names.has(new Mention("Cart", "add", 0)));
         assertFalse(names.has(new Mention("Cart", "empty", Mention.ANY)));
         assertFalse(names.has(new Mention("Base", "", Mention.ANY)));
+        assertFalse(names.has(new Mention("", "wheel", 0)));
         assertFalse(names.has(new Mention("Lock", "", Mention.ANY)));
     }
 

@@ -60,7 +60,7 @@ class InspectorTest {
                 evaluator.run("cell", "%classpath " + folder + "/shapes.jar\nimport shapes.Square;", v -> {}));
         assertEquals(
                 """
-                Square shapes.Square.grown(double factor)
+                Square Square.grown(double factor)
 
                 Grows it: a < b.
 
@@ -72,7 +72,8 @@ class InspectorTest {
                     IllegalArgumentException: if it is not positive""",
                 inspected("new Square(1).grown(2)", 17));
         assertEquals(
-                "shapes.Square\n\nA shape with area.\n\nParameters\n    side: the length, > 0", inspected("Square", 2));
+                "shapes.Square(double side)\n\nA shape with area.\n\nParameters\n    side: the length, > 0",
+                inspected("Square", 2));
         assertTrue(inspected("new Square(1).grown", 19).contains("Grows it"));
         assertEquals("double shapes.Square.side()\n\nthe length, > 0", inspected("new Square(1).side()", 16));
         DisplayData data = assistant.inspect("new Square(1).grown(2)", 17, true).orElseThrow();
