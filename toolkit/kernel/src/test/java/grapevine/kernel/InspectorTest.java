@@ -75,10 +75,10 @@ class InspectorTest {
                 "shapes.Square(double side)\n\nA shape with area.\n\nParameters\n    side: the length, > 0",
                 inspected("Square", 2));
         assertTrue(inspected("new Square(1).grown", 19).contains("Grows it"));
-        assertEquals("double shapes.Square.side()\n\nthe length, > 0", inspected("new Square(1).side()", 16));
+        assertEquals("double Square.side()\n\nthe length, > 0", inspected("new Square(1).side()", 16));
         DisplayData data = assistant.inspect("new Square(1).grown(2)", 17, true).orElseThrow();
         assertEquals(
-                "<pre><b>Square shapes.Square.grown(double factor)</b></pre>Grows it: <code>a &lt; b</code>.<dl>"
+                "<pre><b>Square Square.grown(double factor)</b></pre>Grows it: <code>a &lt; b</code>.<dl>"
                         + "<dt>Parameters</dt><dd><code>factor</code>: how much, see <code>Square.side()</code></dd>"
                         + "<dt>Returns</dt><dd>the larger one</dd><dt>Throws</dt><dd><code>IllegalArgumentException</code>:"
                         + " if it is not positive</dd></dl><pre>public Square grown(double factor) { return new"
