@@ -21,8 +21,11 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: "25"
           cache: maven
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: .python-version
       - run: ./lab test --long
       - uses: actions/upload-artifact@v4
         if: always()
@@ -46,6 +49,11 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: "25"
           cache: maven
-      - run: mvn --batch-mode --no-transfer-progress verify ${{ matrix.options }}
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: .python-version
+      - name: Fetch Maven 3.10
+        run: pip install requests && python toolkit/kernel/src/wheel/maven.py build/maven
+      - run: build/maven/*/bin/mvn --batch-mode --no-transfer-progress verify ${{ matrix.options }}

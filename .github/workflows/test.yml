@@ -22,10 +22,11 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: | # the last is the default
-            25
-            17
+          java-version: "25"
           cache: maven
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: .python-version
       - run: .ci/run
       - uses: actions/upload-artifact@v4
         if: always()
@@ -48,11 +49,11 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: "21"
+          java-version: "25"
           cache: maven
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.13"
+          python-version-file: .python-version
       - name: Install from a git URL, and use every command
         run: python toolkit/kernel/src/test/python/pip_commands.py FromGit
       - name: Run the quick start from the checkout

@@ -1,7 +1,5 @@
 """Runs one static check of ./lab test on the built project: check.py NAME."""
 
-from __future__ import annotations
-
 import os
 import sys
 from pathlib import Path

@@ -1,7 +1,5 @@
 """What other files can see of a compiled class, read as chapter 4 of the JVM specification describes it."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from io import BytesIO

@@ -3,8 +3,6 @@
 Usage: comparison.py [EXPERIMENTS]. .ci/release empties CORRECTIONS and REWORDED.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re
@@ -138,7 +136,7 @@ def compare(root: Path, count: int) -> int:
         return SKIPPED
     with tempfile.TemporaryDirectory() as folder:
         before, now = (_outcomes(root, tree / "toolkit/core/target/classes", Path(folder), count) for tree in (release, root))
-    return 0 if report([Case(*pair) for pair in zip(before, now)]) else 1
+    return 0 if report([Case(*pair) for pair in zip(before, now, strict=True)]) else 1
 
 
 if __name__ == "__main__":

@@ -1,7 +1,5 @@
 """Runs commands side by side, each with its output in a log."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import time

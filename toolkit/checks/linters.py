@@ -1,7 +1,5 @@
 """The linters. Each picks its own from a list of files, relative to the root, and says whether they pass."""
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess
@@ -33,7 +31,7 @@ def error_prone(root: Path, files: list[Path]) -> bool:
     """Compiles the files once more, against the classes of their module. Warnings fail, too."""
     version = re.search(r"javac (\d+)", subprocess.check_output([jdk("javac"), "-version"], text=True))
     if version and int(version[1]) > NEWEST_JDK:
-        raise Unavailable(f"needs a JDK from 17 to {NEWEST_JDK}, got {version[1]}; set JAVA_HOME")
+        raise Unavailable(f"needs a JDK up to {NEWEST_JDK}, got {version[1]}; set JAVA_HOME")
     modules: dict[str, list[Path]] = {}
     for file in files:
         if match := re.fullmatch(r"(toolkit/[^/]+)/src/[^/]+/java/.*\.java", file.as_posix()):
@@ -54,8 +52,8 @@ def _compiles(root: Path, module: Path, sources: list[Path]) -> bool:
             root,
             jdk("javac"),
             *(f"-J{option}" for option in [*SHORT_JVM, "-Xms500m", "-Xmn400m", *opened]),
-            *("--release", "17", "-encoding", "UTF-8", "-proc:none", "-implicit:none", "-Werror"),
-            *("-XDcompilePolicy=simple", "--should-stop=ifError=FLOW"),
+            *("--release", "25", "-proc:none", "-implicit:none", "-Werror"),
+            *("-XDcompilePolicy=simple", "-XDaddTypeAnnotationsToSymbol=true", "--should-stop=ifError=FLOW"),
             " ".join(["-Xplugin:ErrorProne", *(f"-Xep:{check}:OFF" for check in DISABLED), null_away]),
             *("-processorpath", java_tools(), "-cp", class_path, "-d", classes),
             *sources,

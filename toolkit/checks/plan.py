@@ -3,8 +3,6 @@
 Long ones come first, so that the short ones fill the cores at the end.
 """
 
-from __future__ import annotations
-
 import os
 import sys
 from collections.abc import Sequence
@@ -12,10 +10,9 @@ from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
 from pathlib import Path
 
-from check import CHECKS, SKIPPED
-from jdks import others
+from check import CHECKS
 from jobs import Job
-from tools import FIRST_COMPILER, HERE, MAVEN, MODULES, SHORT_JVM, installed_jdk, maven_environment, reactor
+from tools import FIRST_COMPILER, HERE, MAVEN, MODULES, SHORT_JVM, maven_environment, reactor
 
 PYTHON_TESTS = {
     "browser": ["jupyterlab"],
@@ -33,9 +30,6 @@ COSTLY_NOTEBOOK = "pretrained.ipynb"  # it downloads models, and computes for mi
 SHORTENED_NOTEBOOKS = ["explore.ipynb", "recipes.ipynb"]  # by their metadata, except in the long run
 QUICK_START = "quickstart.ipynb"
 SECOND_TIER_TAGS = "slow,download"
-JDKS = "jdks"  # the stage that repeats the fast tests on the other supported versions
-LATER_JDK = 25
-EDITING_TESTS = "EditedCellsTest,EditSequencesTest,StaleValuesTest"  # editing relies on private fields of JShell
 LEFT_OUT = """\
 Left out: the Java tests tagged slow or download; the other notebooks; the tests of the browser, the grader, the site,
 the commands and pip; the linters. ./lab test --rest runs these, and ./lab test --all runs both parts."""
@@ -73,13 +67,11 @@ class Plan:
         jobs = [*self._beside_java(java), self._format("checks"), self._quick_start("notebooks")]
         if names or self.long:
             jobs.append(Job("comparison", "comparison", [sys.executable, HERE / "comparison.py"], shows_output=True))
-        if JDKS in names or (self.long and not names):
-            jobs += [job for version in others() for job in self._with_jdk(version)]
         if not names:
             return [jobs]
         whole = {job.stage for job in jobs}
         jobs += [job for tier in self.all() for job in tier if job.stage not in whole]
-        known = dict.fromkeys([*(job.stage for job in jobs), JDKS])
+        known = dict.fromkeys(job.stage for job in jobs)
         for name in names:
             if name not in known:
                 raise WrongName(f"test needs names of test classes, or of the stages {', '.join(known)}; got {name}")
@@ -94,13 +86,8 @@ class Plan:
         modules = self._modules(patterns.split(","))
         return [[self._build(modules)], [self._java(module, module, "", *_only(patterns)) for module in modules]]
 
-    def _with_jdk(self, version: int) -> list[Job]:
-        start = [sys.executable, str(HERE / "jdks.py"), str(version)]
-        tests = [replace(job, stage=JDKS, command=[*start, *job.command]) for job in self._fast_java(f"jdk{version}-")]
-        return [*tests, Job(JDKS, f"jdk{version}-warnings", [*start, "--quiet"])]
-
-    def _fast_java(self, prefix: str = "") -> list[Job]:
-        jobs = (self._java(prefix + module, module, f"{SECOND_TIER_TAGS},long", "-Dtest.withoutSpark") for module in MODULES)
+    def _fast_java(self) -> list[Job]:
+        jobs = (self._java(module, module, f"{SECOND_TIER_TAGS},long", "-Dtest.withoutSpark") for module in MODULES)
         return [replace(job, should_be_fast=True) for job in jobs]
 
     def _beside_java(self, java: Sequence[Job]) -> list[Job]:
@@ -109,7 +96,7 @@ class Plan:
         chosen = PYTHON_TESTS | (LONG_PYTHON_TESTS if self.long else {})
         python = [self._python(stage, name) for stage, names in chosen.items() for name in names]
         checks = [*self._checks(), self._own_tests()]
-        return [core, kernel, self._on_later_jdk(kernel.stage), *python, *checks, *others, *self._notebooks()]
+        return [core, kernel, *python, *checks, *others, *self._notebooks()]
 
     def _checks(self) -> list[Job]:
         check = [sys.executable, str(HERE / "check.py")]
@@ -117,13 +104,6 @@ class Plan:
 
     def _format(self, stage: str) -> Job:
         return Job(stage, "spotless", [*MAVEN, "spotless:check"], environment=maven_environment())
-
-    def _on_later_jdk(self, stage: str) -> Job:
-        name, home = f"kernel-jdk{LATER_JDK}", installed_jdk(LATER_JDK)
-        if not home:
-            reason = f"it needs a JDK {LATER_JDK}; install one, or name its folder in JAVA_HOME_{LATER_JDK}"
-            return Job(stage, name, ["sh", "-c", f'echo "{reason}"; exit {SKIPPED}'])
-        return replace(self._java(name, "kernel", "long", *_only(EDITING_TESTS), f"-Djvm={home}/bin/java"), stage=stage)
 
     def _modules(self, patterns: Sequence[str]) -> list[str]:
         chosen: set[str] = set()

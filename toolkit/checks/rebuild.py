@@ -5,8 +5,6 @@ that use what changed in them. Otherwise the folder is emptied, and Maven builds
 The whole build of ./lab test is Maven's alone, between a call with --before-maven and one with --after-maven.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -1,7 +1,5 @@
 """The release that the generated experiments compare with, read from git's history."""
 
-from __future__ import annotations
-
 import fcntl
 import subprocess
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """What ./lab test prints: a line for each stage as it ends, then the failures, the skipped tests and the counts."""
 
-from __future__ import annotations
-
 import fnmatch
 import re
 import textwrap

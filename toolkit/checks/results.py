@@ -1,7 +1,5 @@
 """The tests that a finished job ran, from its JUnit reports or from its exit status and log."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from itertools import takewhile

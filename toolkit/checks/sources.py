@@ -1,7 +1,5 @@
 """The files that the linters read. They are found without git, so that a source archive will do."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

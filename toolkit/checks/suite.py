@@ -5,8 +5,6 @@ the project, or quick or named, which build what they need. LAB_LONG=yes in the 
 With --check-names as START, it fails if a name chooses no test, and otherwise only prints the chosen stages.
 """
 
-from __future__ import annotations
-
 import fcntl
 import os
 import shutil
@@ -28,7 +26,7 @@ MOST_JOBS = 4  # at a time; each takes a gigabyte or two
 def main(root: Path, start: float, selection: str, names: Sequence[str]) -> bool:
     """Whether some test passed and none failed."""
     logs = root / "build" / "test-logs" / ("rest" if selection == "rest" else "")  # which leaves the logs of the fast tier
-    cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
+    cores = os.process_cpu_count() or 1
     plan = Plan(root, logs, os.environ.get("LAB_LONG") == "yes", min(cores, MOST_JOBS))
     batches = _batches(plan, selection, names)
     shutil.rmtree(logs, ignore_errors=True)

@@ -1,7 +1,5 @@
 """How long the test methods took. No time fails a run, since it depends on the machine and its load."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from fnmatch import fnmatchcase
 from pathlib import Path

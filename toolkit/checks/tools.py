@@ -1,10 +1,7 @@
 """Finds and starts the programs that the checks use."""
 
-from __future__ import annotations
-
 import fcntl
 import os
-import re
 import subprocess
 import sys
 from collections.abc import Sequence
@@ -15,7 +12,6 @@ MODULES = ["core", "kernel", "studies", "pretrained", "spark", "peers", "benchma
 FIRST_COMPILER = ["-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m"]
 SHORT_JVM = [*FIRST_COMPILER, "-XX:+UseSerialGC"]  # for programs that end before Java's second compiler pays off
 MAVEN = [sys.executable, str(HERE.parent / "kernel/src/wheel/maven_monitor.py"), "mvn", "--strict-checksums"]
-JDK_FOLDERS = [("/usr/lib/jvm", "*"), ("/Library/Java/JavaVirtualMachines", "*/Contents/Home"), ("~/.sdkman/candidates/java", "*")]
 
 
 class Unavailable(Exception):
@@ -33,17 +29,6 @@ def passes(root: Path, *command: str | Path) -> bool:
 def jdk(program: str) -> str:
     home = os.environ.get("JAVA_HOME")
     return str(Path(home, "bin", program)) if home else program
-
-
-def installed_jdk(version: int) -> Path | None:
-    """The JDK that a variable such as JAVA_HOME_25 or GitHub's JAVA_HOME_25_X64 names, or one in a usual folder."""
-    named = [Path(home) for name, home in sorted(os.environ.items()) if re.fullmatch(rf"JAVA_HOME_{version}(_\w+)?", name)]
-    usual = [home for folder, pattern in JDK_FOLDERS for home in sorted(Path(folder).expanduser().glob(pattern))]
-    for home in named or usual:
-        release = home / "release"
-        if (home / "bin/javac").exists() and release.exists() and re.search(rf'JAVA_VERSION="{version}\b', release.read_text("utf-8")):
-            return home
-    return None
 
 
 def maven(folder: Path, *arguments: str) -> None:

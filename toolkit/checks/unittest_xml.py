@@ -1,7 +1,5 @@
 """Runs Python tests, and writes a report as JUnit does: unittest_xml.py FILE_OR_PACKAGE FOLDER."""
 
-from __future__ import annotations
-
 import re
 import sys
 import time

@@ -1,7 +1,5 @@
 """Where a file or folder of the project is in the site."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from pathlib import Path

@@ -4,8 +4,6 @@ ROOT is the project, and PARTS a folder for temporary files, into which Maven ha
 SITE is replaced only by a site without faults.
 """
 
-from __future__ import annotations
-
 import shutil
 import sys
 import zipfile

@@ -1,7 +1,5 @@
 """Makes Sphinx follow links as GitHub and Jupyter do, and makes its search work without a server."""
 
-from __future__ import annotations
-
 import html
 import json
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The Javadoc's place in the site."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 
@@ -23,7 +21,7 @@ def package_table(javadoc: Path) -> str:
     overview = BeautifulSoup((javadoc / "allpackages-index.html").read_text("utf-8"), "html.parser")
     rows = [
         f'| <a href="../{FOLDER}/{link["href"]}">{link.text}</a> | {escaped(" ".join(summary.text.split()))} |'
-        for link, summary in zip(overview.select(".col-first a"), overview.select(".col-last:not(.table-header)"))
+        for link, summary in zip(overview.select(".col-first a"), overview.select(".col-last:not(.table-header)"), strict=True)
     ]
     start = f'Open <a href="../{FOLDER}/index.html">the Javadoc</a>, or one of its packages:'
     return "\n".join(["# API reference", "", start, "", "| package | what it holds |", "|---|---|", *rows])

@@ -1,7 +1,5 @@
 """Checks the links and anchors of a built site, and that its pages load nothing from elsewhere."""
 
-from __future__ import annotations
-
 import os
 from html.parser import HTMLParser
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Pieces of MyST, the Markdown that Sphinx reads."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 

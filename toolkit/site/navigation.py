@@ -1,7 +1,5 @@
 """The site's navigation, which is read from the manual's index."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator
 from dataclasses import dataclass

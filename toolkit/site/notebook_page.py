@@ -1,7 +1,5 @@
 """A notebook as a page, with the outputs that it has stored, and as a card of the gallery."""
 
-from __future__ import annotations
-
 import base64
 import html
 import re

@@ -1,7 +1,5 @@
 """Writes what Sphinx reads: the pages that the index names, and one for everything that these link to."""
 
-from __future__ import annotations
-
 import itertools
 import json
 import posixpath

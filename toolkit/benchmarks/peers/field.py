@@ -7,7 +7,8 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Iterable
-from typing import Callable, NamedTuple
+from typing import NamedTuple
+from collections.abc import Callable
 
 import torch
 from torch import Tensor, nn
@@ -71,7 +72,7 @@ ROWS = {
 def train(forward: Callable[[Tensor], Tensor], weights: Iterable[Tensor], examples: Tensor, labels: Tensor) -> None:
     """One client's epoch of SGD on these weights."""
     trained = list(weights)
-    for x, y in zip(examples.split(BATCH), labels.split(BATCH)):
+    for x, y in zip(examples.split(BATCH), labels.split(BATCH), strict=True):
         gradient = torch.autograd.grad(nn.functional.cross_entropy(forward(x), y), trained)
         with torch.no_grad():
             torch._foreach_add_(trained, gradient, alpha=-RATE)

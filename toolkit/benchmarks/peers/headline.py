@@ -10,7 +10,9 @@ import os
 import sys
 import time
 from collections.abc import Iterable, Sequence
-from typing import Any, Callable, NamedTuple
+from itertools import pairwise
+from typing import Any, NamedTuple
+from collections.abc import Callable
 
 import numpy as np
 from numpy.typing import NDArray
@@ -50,7 +52,7 @@ def noise(examples: int) -> tuple[NDArray[np.float32], NDArray[np.float32]]:
 def initial_model(widths: Sequence[int]) -> list[NDArray[np.float32]]:
     """For each layer its weights, shape (inputs, outputs), and its biases, shape (1, outputs)."""
     model = []
-    for inputs, outputs in zip(widths, widths[1:]):
+    for inputs, outputs in pairwise(widths):
         model.append((random.standard_normal((inputs, outputs)) / inputs**0.5).astype(np.float32))
         model.append(np.zeros((1, outputs), np.float32))
     return model

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from importlib.metadata import version
-from typing import Callable
+from collections.abc import Callable
 
 import torch
 from field import BATCH, RATE, ROWS

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Any, Callable
+from typing import Any
+from collections.abc import Callable
 
 import headline
 import jax
@@ -37,7 +38,7 @@ def trainer(gradient: Callable[[Model, Array, Array], Model], batched: bool) -> 
     """Compiles the local steps of some participants, side by side or one after the other, and the sum of their models."""
 
     def step(model: Model, batch: Data) -> tuple[Model, None]:
-        return [part - SGD_RATE * g for part, g in zip(model, gradient(model, *batch))], None
+        return [part - SGD_RATE * g for part, g in zip(model, gradient(model, *batch), strict=True)], None
 
     def train(server: Model, data: Data, batches: Array) -> Model:
         def client(own: Array) -> Model:
@@ -50,7 +51,7 @@ def trainer(gradient: Callable[[Model, Array, Array], Model], batched: bool) -> 
 
 @jax.jit
 def average(sums: list[Model]) -> Model:
-    return [jnp.stack(parts).sum(0) / PARTICIPANTS for parts in zip(*sums)]
+    return [jnp.stack(parts).sum(0) / PARTICIPANTS for parts in zip(*sums, strict=True)]
 
 
 def form(name: str, train: Callable[[Model, Data, Any], Model], devices: list[Any]) -> Form:
@@ -63,7 +64,7 @@ def form(name: str, train: Callable[[Model, Data, Any], Model], devices: list[An
         nonlocal server
         shares = np.array_split(headline.federated_batches(), len(devices))
         copies = [jax.device_put(server, device) for device in devices]
-        sums = [train(*arguments) for arguments in zip(copies, data, shares)]
+        sums = [train(*arguments) for arguments in zip(copies, data, shares, strict=True)]
         server = jax.block_until_ready(average(jax.device_put(sums, devices[0])))
 
     return Form(f"{name}, {counted(len(devices), 'device')}", advance, 1)

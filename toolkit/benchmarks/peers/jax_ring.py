@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from functools import partial
-from typing import Any, Callable
+from typing import Any
+from collections.abc import Callable
 
 import headline
 import jax
@@ -52,17 +53,17 @@ def kl_adam(part: Part, g: Array, t: Array, mix: Mix) -> Part:
 def measure(models: list[Array], x: Array, y: Array) -> list[Array]:
     """Accuracy and loss of all models and of their mean, and the squared distances to the mean."""
     means = [part.mean(0, keepdims=True) for part in models]
-    w1, b1, w2, b2 = (jnp.concatenate(pair) for pair in zip(models, means))
+    w1, b1, w2, b2 = (jnp.concatenate(pair) for pair in zip(models, means, strict=True))
     logits = jax.nn.relu(jnp.einsum("xi,mih->mxh", x, w1) + b1) @ w2 + b2
     label = (logits * y).sum(-1)
-    disagreement = jnp.stack([jnp.square(part - mean).sum() for part, mean in zip(models, means)]).sum()
+    disagreement = jnp.stack([jnp.square(part - mean).sum() for part, mean in zip(models, means, strict=True)]).sum()
     return [(label >= logits.max(-1)).mean(1), (jax.nn.logsumexp(logits, -1) - label).mean(1), disagreement]
 
 
 def one_round(update: Update, mix: Mix, state: State, data: tuple[Array, Array], batch: Array) -> State:
     parts, t = state
     G = gradients([part[0] for part in parts], data[0][batch], data[1][batch])
-    return [update(part, g, t, mix) for part, g in zip(parts, G)], t + 1
+    return [update(part, g, t, mix) for part, g in zip(parts, G, strict=True)], t + 1
 
 
 def scanned(step: Callable[..., State]) -> Callable[..., State]:

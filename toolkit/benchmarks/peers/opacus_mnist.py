@@ -55,15 +55,15 @@ def train(row: str, noise: float, images: Tensor, labels: Tensor) -> list[nn.Mod
     ]
     shares = torch.randperm(len(labels)).chunk(CLIENTS)
     for _ in range(ROUNDS):
-        for model, optimizer, share in zip(models, optimizers, shares):
+        for model, optimizer, share in zip(models, optimizers, shares, strict=True):
             drawn = share[torch.rand(len(share)) < BATCH / len(share)]
             optimizer.zero_grad()
             nn.functional.cross_entropy(model(images[drawn]), labels[drawn]).backward()
             optimizer.step()
         with torch.no_grad():
-            for parts in zip(*(model.parameters() for model in models)):
+            for parts in zip(*(model.parameters() for model in models), strict=True):
                 own = torch.stack(parts)
-                for part, mixed in zip(parts, (own + own.roll(1, 0) + own.roll(-1, 0)) / 3):
+                for part, mixed in zip(parts, (own + own.roll(1, 0) + own.roll(-1, 0)) / 3, strict=True):
                     part.copy_(mixed)
     return [model.eval() for model in models]
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import multiprocessing
 from collections.abc import Iterator
+from itertools import pairwise
 from typing import Any
 
 import headline
@@ -30,13 +31,13 @@ class Federation:
         for own in torch.as_tensor(batches):
             model = [part.clone() for part in self.server]
             x, y = (data.index_select(0, own.flatten()).split(BATCH) for data in (self.images, self.labels))
-            for images, labels in zip(x, y):
+            for images, labels in zip(x, y, strict=True):
                 descend(model, images, labels)
-            for total, part in zip(self.sums, model):
+            for total, part in zip(self.sums, model, strict=True):
                 total[worker] += part
 
     def average(self) -> None:
-        for part, total in zip(self.server, self.sums):
+        for part, total in zip(self.server, self.sums, strict=True):
             torch.sum(total, 0, out=part).div_(PARTICIPANTS)
 
 
@@ -83,7 +84,7 @@ def in_processes(workers: int) -> Iterator[Form]:
         pipes.append(ours)
 
     def advance() -> None:
-        for pipe, batches in zip(pipes, np.array_split(headline.federated_batches(), workers)):
+        for pipe, batches in zip(pipes, np.array_split(headline.federated_batches(), workers), strict=True):
             pipe.send(batches)
         for pipe in pipes:
             pipe.recv()
@@ -99,7 +100,7 @@ def plain_loop() -> Form:
     torch.set_num_threads(1)
     images, one_hot = map(torch.as_tensor, headline.noise(headline.EXAMPLES))
     labels = one_hot.argmax(1)
-    layers = [module for shape in zip(WIDTHS, WIDTHS[1:]) for module in (nn.Linear(*shape), nn.ReLU())]
+    layers = [module for shape in pairwise(WIDTHS) for module in (nn.Linear(*shape), nn.ReLU())]
     model = nn.Sequential(*layers[:-1])
     optimizer = torch.optim.SGD(model.parameters(), lr=SGD_RATE)
     server = {name: part.clone() for name, part in model.state_dict().items()}

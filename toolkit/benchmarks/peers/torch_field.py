@@ -95,7 +95,7 @@ def in_processes(row: Row, compiled: bool) -> Iterator[Form]:
         pipes.append(ours)
 
     def advance() -> None:
-        for pipe, clients in zip(pipes, federation.draw().tensor_split(workers)):
+        for pipe, clients in zip(pipes, federation.draw().tensor_split(workers), strict=True):
             pipe.send(clients.tolist())
         for pipe in pipes:
             pipe.recv()

@@ -11,7 +11,9 @@ import multiprocessing
 import sys
 from collections.abc import Iterator
 from functools import partial
-from typing import Any, Callable
+from itertools import pairwise
+from typing import Any
+from collections.abc import Callable
 
 import torch
 from headline import CLASSES, CORES, RING_BATCH, RING_CLIENTS, Form, counted
@@ -38,7 +40,7 @@ def residual_network(width: int, stages: int, blocks: int, norm: Norm) -> nn.Mod
     widths = [width] + [width << stage for stage in range(stages) for _ in range(blocks)]
     return nn.Sequential(
         *[nn.Conv2d(IMAGE[0], width, 3, 1, 1, bias=False), norm(width), nn.ReLU()],
-        *[Residual(before, after, norm) for before, after in zip(widths, widths[1:])],
+        *[Residual(before, after, norm) for before, after in pairwise(widths)],
         *[nn.AdaptiveAvgPool2d(1), nn.Flatten(), nn.Linear(widths[-1], CLASSES)],
     )
 
@@ -73,7 +75,7 @@ def mix(models: list[list[Any]]) -> None:
     """Each model becomes the mean of itself and its two neighbours on a ring."""
     with torch.no_grad():
         sums = [torch._foreach_add(models[i - 1], models[(i + 1) % len(models)]) for i in range(len(models))]
-        for model, neighbours in zip(models, sums):
+        for model, neighbours in zip(models, sums, strict=True):
             torch._foreach_add_(model, neighbours)
             torch._foreach_div_(model, 3)
 
@@ -88,7 +90,7 @@ def serve(network: str, form: str, clients: int, pipe: Any) -> None:
     forwards = [torch.compile(net) if form == "compiled" else net for net in nets]
     images, labels = torch.rand(EXAMPLES, *IMAGE), torch.arange(EXAMPLES) % CLASSES
     while pipe.recv():
-        for forward, model in zip(forwards, models):
+        for forward, model in zip(forwards, models, strict=True):
             batch = torch.randint(EXAMPLES, (RING_BATCH,))
             loss = nn.functional.cross_entropy(forward(images[batch].contiguous(memory_format=layout)), labels[batch])
             gradient = torch.autograd.grad(loss, model)

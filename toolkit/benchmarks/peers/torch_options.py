@@ -36,7 +36,7 @@ class Torus:
 
     def parts(self, rows: Tensor) -> list[Tensor]:
         pieces = rows.split([part.numel() for part in self.model], 1)
-        return [piece.view(CLIENTS, *part.shape) for piece, part in zip(pieces, self.model)]
+        return [piece.view(CLIENTS, *part.shape) for piece, part in zip(pieces, self.model, strict=True)]
 
     def add_gradients(self, rows: Tensor, factor: float) -> Tensor:
         own = EXAMPLES // CLIENTS
@@ -46,7 +46,7 @@ class Torus:
             w1, b1, w2, b2 = leaves = [part.detach().requires_grad_() for part in self.parts(self.x)]
             logits = torch.baddbmm(b2, torch.baddbmm(b1, x, w1).relu(), w2)
             loss = functional.cross_entropy(logits.flatten(0, 1), y.flatten(0, 1)) * CLIENTS
-            for part, gradient in zip(self.parts(rows), torch.autograd.grad(loss, leaves)):
+            for part, gradient in zip(self.parts(rows), torch.autograd.grad(loss, leaves), strict=True):
                 part.add_(gradient, alpha=factor)
             return rows
         hidden, dh, dz = torch_ring.factors(self.parts(self.x), x, y)
@@ -88,7 +88,7 @@ class Torus:
         y, merged = self.step(), torch.empty_like(self.x)
         mean = y[ATTACKERS:].mean(0)
         y[:ATTACKERS] = mean - (y[ATTACKERS:] - mean).square_().mean(0).sqrt_()
-        for near, row in zip(self.near, merged):
+        for near, row in zip(self.near, merged, strict=True):
             inbox = y.index_select(0, near)
             torch.sum(inbox, 0, out=row).sub_(inbox.amax(0)).sub_(inbox.amin(0)).div_(3)
         self.x = merged

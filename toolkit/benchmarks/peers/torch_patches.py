@@ -71,7 +71,7 @@ def form(adam: bool, threads: int) -> Form:
         loss = cross_entropy(logits(leaves, images[batch]).flatten(0, 1), labels[batch]) * RING_CLIENTS
         gradients = torch.autograd.grad(loss, leaves)
         with torch.no_grad():
-            for k, (m, g) in enumerate(zip(leaves, gradients)):
+            for k, (m, g) in enumerate(zip(leaves, gradients, strict=True)):
                 models[k] = kl_adam(m, g, states[k], t) if adam else mix(m.add_(g, alpha=-SGD_RATE))
 
     return Form(f"batched products, {counted(threads, 'thread')}", advance, 1)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Callable
+from collections.abc import Callable
 
 import headline
 import torch
@@ -45,7 +45,7 @@ def gossip_sgd(models: list[Tensor]) -> Step:
         for weights, biases, inputs, delta in (models[0], models[1], x, dh), (models[2], models[3], hidden, dz):
             weights.baddbmm_(inputs.mT, delta, alpha=-SGD_RATE)
             biases.sub_(delta.sum(1, keepdim=True), alpha=SGD_RATE)
-        models[:], spare[:] = [mix(part, out) for part, out in zip(models, spare)], list(models)
+        models[:], spare[:] = [mix(part, out) for part, out in zip(models, spare, strict=True)], list(models)
 
     return step
 
@@ -59,7 +59,7 @@ def kl_adam_in_place(models: list[Tensor]) -> Step:
         nonlocal t
         t += 1
         old, new, correction = headline.adam_factors(t)
-        for m, g, (h, root, variance, moved, s2) in zip(models, gradients(models, x, y), arrays):
+        for m, g, (h, root, variance, moved, s2) in zip(models, gradients(models, x, y), arrays, strict=True):
             h.lerp_(g, 1 - B1)  # (1)
             root.square_().mul_(old).addcmul_(g, g, value=new).sqrt_().add_(LEAST).reciprocal_()  # N s2 of (3)
             torch.add(h, m, alpha=1 / (RING_EXAMPLES * correction), out=g)
@@ -90,7 +90,7 @@ def kl_adam_compiled(models: list[Tensor]) -> Step:
     def step(x: Tensor, y: Tensor) -> None:
         nonlocal t
         t += 1
-        parts = [(m, h, root, g) for m, (h, root), g in zip(models, moments, gradients(models, x, y))]
+        parts = [(m, h, root, g) for m, (h, root), g in zip(models, moments, gradients(models, x, y), strict=True)]
         for k, (m, h, root, _) in enumerate(update(parts, torch.tensor(headline.adam_factors(t)))):
             models[k], moments[k] = m, (h, root)
 
@@ -100,11 +100,11 @@ def kl_adam_compiled(models: list[Tensor]) -> Step:
 def measure(models: list[Tensor], x: Tensor, y: Tensor) -> list[Tensor]:
     """Accuracy and loss of all models and of their mean, and the squared distances to the mean."""
     means = [part.mean(0, keepdim=True) for part in models]
-    w1, b1, w2, b2 = (torch.cat(pair) for pair in zip(models, means))
+    w1, b1, w2, b2 = (torch.cat(pair) for pair in zip(models, means, strict=True))
     hidden = torch.addmm(b1.flatten(), x, w1.transpose(0, 1).flatten(1)).relu_()  # one product for all models
     logits = torch.baddbmm(b2.mT, w2.mT, hidden.view(len(x), len(w1), -1).permute(1, 2, 0))  # (models, classes, x)
     label = (logits * y.T).sum(1)
-    disagreement = torch.stack([(part - mean).square_().sum() for part, mean in zip(models, means)]).sum()
+    disagreement = torch.stack([(part - mean).square_().sum() for part, mean in zip(models, means, strict=True)]).sum()
     return [(label >= logits.amax(1)).float().mean(1), (logits.logsumexp(1) - label).mean(1), disagreement]
 
 

@@ -48,7 +48,7 @@ def serve(form: str, clients: int, pipe: Any) -> None:
     forwards = [torch.compile(net) if form == "compiled" else net for net in nets]
     passages = torch.randint(BYTES, (PASSAGES, CONTEXT + 1))
     while pipe.recv():
-        for forward, model in zip(forwards, models):
+        for forward, model in zip(forwards, models, strict=True):
             batch = passages[torch.randint(PASSAGES, (BATCH,))]
             loss = nn.functional.cross_entropy(forward(batch[:, :-1]).flatten(0, 1), batch[:, 1:].flatten())
             gradient = torch.autograd.grad(loss, model)

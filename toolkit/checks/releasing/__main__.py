@@ -1,7 +1,5 @@
 """Reads the arguments of .ci/release, and takes the steps that are left."""
 
-from __future__ import annotations
-
 import argparse
 import re
 import signal

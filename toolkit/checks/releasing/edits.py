@@ -1,7 +1,5 @@
 """The edits that a release makes in the project's own files. Making one twice changes nothing more."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 

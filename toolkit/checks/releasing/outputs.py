@@ -1,7 +1,5 @@
 """Tells whether a notebook or a picture that was made again shows anything new."""
 
-from __future__ import annotations
-
 import base64
 import json
 import re

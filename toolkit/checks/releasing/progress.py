@@ -1,7 +1,5 @@
 """Takes steps in their order, except for those that are done."""
 
-from __future__ import annotations
-
 import fcntl
 import os
 import re

@@ -1,11 +1,9 @@
 """Remembers how steps have ended: in build/release, and for other clones in the messages of commits."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Collection
-from datetime import datetime, timezone
+from datetime import datetime, UTC
 from typing import NamedTuple
 
 from .repository import Repository, Stop
@@ -38,7 +36,7 @@ class Record:
         return {fingerprint for fingerprint, outcome in latest.items() if outcome == PASSED}
 
     def note(self, step: str, fingerprint: str, outcome: str) -> None:
-        self.own[step, fingerprint] = Attempt(datetime.now(timezone.utc).isoformat(timespec="milliseconds"), outcome, fingerprint, step)
+        self.own[step, fingerprint] = Attempt(datetime.now(UTC).isoformat(timespec="milliseconds"), outcome, fingerprint, step)
 
     def hand_over(self, steps: Collection[str]) -> bool:
         """Writes the new attempts at these steps into an empty commit, and returns whether there were any."""

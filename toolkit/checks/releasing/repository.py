@@ -1,7 +1,5 @@
 """The checkout in which a release is made: its files, its commits and its commands."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 import shlex

@@ -1,7 +1,5 @@
 """What a release does, in its order. RELEASING.md describes each step."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import tempfile
@@ -54,7 +52,6 @@ TESTS = {
         ["browser", "homework", "site", "commands", "checks"],
         [*CODE, *RUNNER, "notebooks", *UNREAD, "toolkit/kernel/src/test", ":!toolkit/kernel/src/test/java", STORED, "toolkit/site", "docs/homework"],
     ),
-    "jdks": Part(["jdks"], [*CODE, *RUNNER, *JAVA_TESTS]),
 }
 MANUAL_TESTS = ["ManualTest", "ReadmeTest", "GuideTest", "RecipesTest"]  # they have long tests that read pages
 
@@ -201,7 +198,7 @@ class Steps:
 
     def _package(self) -> None:
         self.repository.run("./lab", "wheel")
-        own = [*self.repository.root.glob("build/maven/*/bin/mvn"), *self.repository.root.glob("build/conda/bin/mvn")]
+        own = list(self.repository.root.glob("build/maven/*/bin/mvn"))
         self.repository.run(str(own[0]) if own else "mvn", "-B", "-q", "--strict-checksums", "-Prelease", "-DskipTests", "verify")
 
 

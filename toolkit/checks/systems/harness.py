@@ -1,7 +1,5 @@
 """What the checks on other systems share: Debian's packages, a cache of steps, this machine's Grapevine, and the counts."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 import shutil

@@ -1,7 +1,5 @@
 """The checks of .ci/arm. To add one, write a method test_NAME; it starts in an empty folder."""
 
-from __future__ import annotations
-
 import re
 import sys
 import unittest

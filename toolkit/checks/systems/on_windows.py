@@ -1,7 +1,5 @@
 """The checks of .ci/windows. To add one, write a method test_NAME; it starts in an empty folder below the user's own."""
 
-from __future__ import annotations
-
 import json
 import os
 import re
@@ -185,7 +183,7 @@ class User(unittest.TestCase):
         keys = [re.findall("[0-9a-f]{64}", self.grapevine("peer", "--new-key", file))[0] for file in files.values()]
         with socket.create_server(("127.0.0.1", 0)) as one, socket.create_server(("127.0.0.1", 0)) as other:
             ports = [free.getsockname()[1] for free in (one, other)]
-        sites = "".join(f'.site("{site}", "127.0.0.1:{port}", "{key}", 50)' for site, port, key in zip(files, ports, keys))
+        sites = "".join(f'.site("{site}", "127.0.0.1:{port}", "{key}", 50)' for site, port, key in zip(files, ports, keys, strict=True))
         self.java(TWO_CLIENTS + f'Peers.plan(two, 5){sites}.requireAllSites().timeout(300).save(Path.of("study.plan"));')
 
         def join(site: str) -> str:
@@ -200,7 +198,7 @@ class User(unittest.TestCase):
         both = on_linux(self.folder, TWO_CLIENTS + 'two.engine("MXNet").run(1).save("a.run");' + go_on), self.java(go_on)
         expected, got = (json.loads(re.findall("weights (.*)", said)[0]) for said in both)
         self.assertEqual(len(expected), len(got))
-        self.assertLess(max(abs(a - b) for a, b in zip(expected, got)), 1e-4)
+        self.assertLess(max(abs(a - b) for a, b in zip(expected, got, strict=True)), 1e-4)
 
     def test_java_and_its_children_end_with_their_launcher(self) -> None:
         (self.folder / "Sleep.java").write_text(

@@ -1,6 +1,4 @@
-"""The wheel with Debian's JDK for arm64 under qemu. Python stays that of this machine, so their processors differ."""
-
-from __future__ import annotations
+"""The wheel with Debian 13's JDK for arm64 under qemu. Python stays that of this machine, so their processors differ."""
 
 import os
 import shlex
@@ -10,9 +8,10 @@ from pathlib import Path
 from harness import PYTHON, ROOT, call, checksum, emptied, need_debian, on_linux, once, wheel
 
 BUILD = ROOT / "build/arm"
-PACKAGES = """openjdk-17-jre openjdk-17-jre-headless openjdk-17-jdk-headless libc6 libstdc++6 libgcc-s1 zlib1g libfreetype6
-    libfontconfig1 libharfbuzz0b libpng16-16 libbrotli1 libexpat1 libglib2.0-0 libgraphite2-3 libpcre2-8-0 liblcms2-2
-    libjpeg62-turbo""".split()
+PACKAGES = """openjdk-25-jre openjdk-25-jre-headless openjdk-25-jdk-headless libc6 libstdc++6 libgcc-s1 zlib1g libfreetype6
+    libfontconfig1 libharfbuzz0b libpng16-16t64 libbrotli1 libexpat1 libglib2.0-0t64 libgraphite2-3 libpcre2-8-0 liblcms2-2
+    libjpeg62-turbo libbz2-1.0 libatomic1""".split()
+SOURCE = "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] http://deb.debian.org/debian trixie main"
 PROGRAM = """import grapevine.*; import grapevine.core.*; import java.nio.file.*;
 public class Program {{ public static void main(String[] none) throws Exception {{
 {}
@@ -30,7 +29,7 @@ def on_arm(folder: Path, code: str, status: int = 0) -> str:
     environment = _environment()
     javac = (BUILD / "javac.txt").read_text("utf-8")
     (folder / "Program.java").write_text(PROGRAM.format(code), "utf-8")
-    call(javac, "--release", "17", "-proc:none", "-cp", BUILD / "wheel/grapevine_kernel/lib/*", "Program.java", folder=folder)
+    call(javac, "--release", "25", "-proc:none", "-cp", BUILD / "wheel/grapevine_kernel/lib/*", "Program.java", folder=folder)
     return call(PYTHON, "-c", LAUNCH, folder=folder, environment=environment, status=status)
 
 
@@ -55,20 +54,22 @@ def _unpack_jdk() -> None:
     for folder in "lists/partial", "cache/archives/partial":
         (apt / folder).mkdir(parents=True)
     (apt / "status").touch()
-    settings = ["APT::Architecture=arm64", "APT::Architectures=arm64"]
+    (apt / "sources.list").write_text(SOURCE + "\n", "utf-8")
+    settings = ["APT::Architecture=arm64", "APT::Architectures=arm64", f"Dir::Etc::sourcelist={apt}/sources.list", "Dir::Etc::sourceparts=-"]
     settings += [f"Dir::State::lists={apt}/lists", f"Dir::State::status={apt}/status", f"Dir::Cache={apt}/cache"]
     command = ["apt-get", "-qq", *(word for setting in settings for word in ("-o", setting))]
     call(*command, "update")
     call(*command, "download", *PACKAGES, folder=apt)
     for package in apt.glob("*.deb"):
         call("dpkg-deb", "-x", package, root)
+    (root / "lib").symlink_to("usr/lib")  # where programs look for the loader
     for link in [path for path in root.rglob("*") if path.is_symlink() and path.readlink().is_absolute()]:
         target = root / link.readlink().relative_to("/")
         link.unlink()
         link.symlink_to(target)
     folder_of_programs = emptied(BUILD / "jdk/bin")
     for name in "java", "javac":
-        program = f"{root}/usr/lib/jvm/java-17-openjdk-arm64/bin/{name}"
+        program = f"{root}/usr/lib/jvm/java-25-openjdk-arm64/bin/{name}"
         emulated = shlex.join(["qemu-aarch64", "-cpu", "neoverse-n1", "-L", str(root), program])
         (folder_of_programs / name).write_text(f'#!/bin/sh\nexec {emulated} "$@"\n', "utf-8")
         (folder_of_programs / name).chmod(0o755)

@@ -3,8 +3,6 @@
 Lines marked "Wine:" make up for faults of Wine, not of Grapevine.
 """
 
-from __future__ import annotations
-
 import atexit
 import json
 import os
@@ -21,8 +19,8 @@ from pathlib import Path
 from harness import PYTHON, ROOT, call, checksum, emptied, need_debian, once, wheel
 
 BUILD = ROOT / "build/windows"
-JDK = "21.0.10"  # the version of jdk_cache.py
-CONDA = ["python=3.12", f"openjdk={JDK}"]
+JDK = "25.0.2"  # the version of jdk_cache.py
+CONDA = ["python=3.15", f"openjdk={JDK}"]
 TORCH = "torch==2.7.1"  # the version of TorchFolder.java
 PINS = [ROOT / "toolkit/kernel/src/lab" / name for name in ("jupyter.txt", "tests.txt", "jdk.txt")]
 HOST_CERTIFICATES = Path("/etc/ssl/certs/java/cacerts")
@@ -138,7 +136,7 @@ def mirror() -> str:
 
 
 def pip_torch() -> Path:
-    """The folder torch with the libraries of PyPI's wheel for Windows, which is built for the CPU."""
+    """The folder torch with the libraries of PyPI's wheel for Windows, which is built for the CPU. None of its Python code runs."""
 
     def fetch() -> None:
         folder = emptied(BUILD / "torch")
@@ -179,7 +177,7 @@ def _fetch_conda() -> None:
     options = ["--platform", "win-64", "--override-channels", "-c", "conda-forge", "--always-copy"]
     call("micromamba", "create", "-qy", "-p", conda, *options, *CONDA, environment={**os.environ, "CONDA_OVERRIDE_WIN": "10"})
     _fill_mirror()
-    for package in conda.glob("lib/python3.12/site-packages/*"):  # pip was laid out as for Linux
+    for package in conda.glob("lib/python3.15/site-packages/*"):  # pip was laid out as for Linux
         package.rename(conda / "Lib/site-packages" / package.name)
     for folder in "lib", "bin":
         shutil.rmtree(conda / folder)
@@ -195,6 +193,6 @@ def _fetch_packages() -> None:
     lines = "".join(file.read_text("utf-8") for file in PINS)
     pins = re.findall(r"(?m)^(?!greenlet)\w.*==[^\\\n]*", lines)  # our greenlet has no wheel for Windows
     (BUILD / "pins.txt").write_text("\n".join(pins), "utf-8")
-    options = ["--python", PYTHON, "--python-platform", "windows", "--python-version", "3.12", "--no-build", "--no-cache"]
+    options = ["--python", PYTHON, "--python-platform", "windows", "--python-version", "3.15", "--no-build", "--no-cache"]
     wanted = ["-r", "pyproject.toml", "--all-extras", "-c", str(BUILD / "pins.txt")]
     call(BUILD / "uv/bin/uv", "pip", "install", "-q", *options, *wanted, "--target", emptied(BUILD / "packages"))

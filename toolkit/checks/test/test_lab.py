@@ -38,12 +38,6 @@ if __name__ == "__main__":
     print("no issues found")
     sys.exit(sys.argv[1] == os.environ["FAILING"])
 """
-JDKS = """
-import sys
-def others(): return [21, 25]
-if __name__ == "__main__":
-    print("jdk", *sys.argv[1:], file=open("on-jdks", "a"))
-"""
 PYTHON_TEST = """
 import os, unittest
 class Case(unittest.TestCase):
@@ -57,13 +51,10 @@ class LabTest(ProjectTest):
         super().setUp()
         shutil.copy(HERE.parents[1] / "lab", self.root)
         shutil.copytree(HERE.parents[1] / ".ci", self.root / ".ci")
-        self.write("jdk/release", 'JAVA_VERSION="25.0.1"')
-        self.write("jdk/bin/javac")
         for script in HERE.glob("*.py"):
             self.write(f"toolkit/checks/{script.name}", script.read_text("utf-8"))
         self.write("toolkit/checks/check.py", CHECK)
         self.write("toolkit/checks/comparison.py")
-        self.write("toolkit/checks/jdks.py", JDKS)
         self.write("toolkit/checks/test/__init__.py")
         self.write("toolkit/checks/test/test_tool.py", PYTHON_TEST)
         teaching = "test_grading", "test_class", "homework", "exercises", "slides", "assignments", "test_student_copy"
@@ -88,8 +79,6 @@ class LabTest(ProjectTest):
         """What it prints; self.calls is what it started."""
         self.write("calls")
         environment = {**os.environ, "FAILING": failing, "PATH": f"{self.root}/build/python/bin:{os.environ['PATH']}"}
-        environment = {name: value for name, value in environment.items() if not name.startswith("JAVA_HOME_")}
-        environment["JAVA_HOME_25"] = str(self.root / "jdk")
         done = subprocess.run([program, *arguments], cwd=self.root, env=environment, capture_output=True, text=True)
         self.assertEqual(status, done.returncode, done.stdout + done.stderr)
         self.calls = (self.root / "calls").read_text("utf-8")
@@ -122,14 +111,6 @@ class LabTest(ProjectTest):
             said = self.lab(program=".ci/run", failing=part, status=1)
             self.assertEqual(["0", "1"], sorted(re.findall(r"^\d+ passed, (\d) failed$", said, re.MULTILINE)))
 
-    def test_the_editing_tests_run_on_jdk_25_or_are_reported_as_skipped(self):
-        self.lab("test", "--rest")
-        (names,) = re.findall(rf"-Dtest=(\S+) -Dsurefire.failIfNoSpecifiedTests=false -Djvm={re.escape(str(self.root))}/jdk/bin/java ", self.calls)
-        for name in names.split(","):
-            self.assertTrue(list(HERE.parent.glob(f"kernel/src/test/**/{name}.java")), name)
-        self.write("jdk/release", 'JAVA_VERSION="21.0.25"')
-        self.assertIn("skipped: kernel-jdk25: it needs a JDK 25", self.lab("test", "--rest"))
-
     def test_the_whole_run_lists_slow_methods_of_the_fast_tier_and_passes(self):
         self.assertEqual(["studies", "core"], re.findall(r"60.0 s  (\S+)  ClaimsTest#c", self.lab("test", "--all")))
 
@@ -152,17 +133,6 @@ class LabTest(ProjectTest):
         self.assertRegex(output, r"ok +comparison ")
         self.assertTrue((self.root / "build/test-logs/killed_notebook.log").exists())
         self.assertEqual((6, 7), (self.calls.count(".ipynb"), self.calls.count("-DexcludedGroups= LAB_LONG=yes")))
-
-    def test_the_long_run_repeats_the_fast_tests_on_the_other_jdks(self):
-        for arguments in ["--long"], ["jdks"]:
-            self.write("on-jdks")
-            self.write("needs")
-            self.assertRegex(self.lab("test", *arguments), r"ok +jdks ")
-            self.assertIn("need jupyter jdks\n", (self.root / "needs").read_text("utf-8"))
-            calls = (self.root / "on-jdks").read_text("utf-8")
-            for version in 21, 25:
-                self.assertEqual(7, len(re.findall(rf"jdk {version} .*-DexcludedGroups=slow,download,long ", calls)))
-                self.assertIn(f"jdk {version} --quiet\n", calls)
 
     def test_options_choose_the_tests(self):
         self.lab("test", "--quick")

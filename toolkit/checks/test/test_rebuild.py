@@ -111,7 +111,7 @@ class RebuildTest(ProjectTest):
         self.assertEqual(["Ring", "Rings"], self.update("core"))
         self.assertEqual(["Study", "StudyTest"], self.update("studies"))
         with tempfile.TemporaryDirectory() as whole:
-            subprocess.run([jdk("javac"), "-g", "-parameters", "--release", "17", "-d", whole, *self.root.rglob("*.java")], check=True)
+            subprocess.run([jdk("javac"), "-g", "-parameters", "--release", "25", "-d", whole, *self.root.rglob("*.java")], check=True)
             self.assertEqual({file.name: file.read_bytes() for file in Path(whole).rglob("*.class")}, self.classes())
 
     def test_a_deleted_file_leaves_no_class_and_its_users_fail(self):

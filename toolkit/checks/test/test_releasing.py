@@ -92,7 +92,7 @@ class ReleasingTest(ProjectTest):
         for name in COPIED:
             shutil.copy(PROJECT / name, self.root / self.write(name))
         shutil.copytree(HERE / "releasing", self.root / "toolkit/checks/releasing")
-        for name in "lab", ".ci/bare", ".ci/windows", ".ci/arm", f"{STORED}/scripts/write.sh", "build/conda/bin/mvn":
+        for name in "lab", ".ci/bare", ".ci/windows", ".ci/arm", f"{STORED}/scripts/write.sh", "build/maven/apache-maven/bin/mvn":
             (self.root / self.write(name, f"#!{sys.executable}{COMMAND}")).chmod(0o755)
         self.write("notebooks/start.ipynb", progress("round 1/1 ·  · 5.0 rounds/s · 2 min 3 s"))
         self.write("notebooks/papers/a paper.ipynb", progress("round 1/1 · accuracy 0.5 · 5.0 rounds/s · 0.2 s"))
@@ -156,7 +156,7 @@ class ReleasingTest(ProjectTest):
         self.assertIn("-Prelease", self.calls[3])
         self.assertEqual(["lab test --all"], self.calls[4:])
         beginnings = ["Set the version", "Set the revision", "Write the stored", "List the results", "Release", "Let the tests compare"]
-        self.assertEqual(beginnings, [subject[: len(beginning)] for subject, beginning in zip(self.subjects(), beginnings)])
+        self.assertEqual(beginnings, [subject[: len(beginning)] for subject, beginning in zip(self.subjects(), beginnings, strict=False)])
         self.assertEqual("", self.git("status", "--porcelain"))
 
         commit = self.git("rev-parse", "HEAD^")
@@ -232,10 +232,10 @@ class ReleasingTest(ProjectTest):
         self.commit()
         self.release("--skip", "review", status=1, FAILS="--all")
         self.release("--only", "ci")
-        shipped = ["stored", "tests:modules", "tests:tools", "tests:jdks", "bare:bookworm", "bare:trixie", "windows", "arm"]
+        shipped = ["stored", "tests:modules", "tests:tools", "bare:bookworm", "bare:trixie", "windows", "arm"]
         expected = {
-            "toolkit/core/src/test/java/ATest.java": ["tests:core", "tests:jdks"],
-            "toolkit/peers/src/test/java/ATest.java": ["tests:modules", "tests:jdks"],
+            "toolkit/core/src/test/java/ATest.java": ["tests:core"],
+            "toolkit/peers/src/test/java/ATest.java": ["tests:modules"],
             "toolkit/kernel/src/test/python/commands.py": ["tests:tools"],
             "toolkit/checks/test/test_a.py": [],
             "toolkit/checks/plan.py": [f"tests:{part}" for part in TESTS],

@@ -3,8 +3,6 @@
 A cell that prints "interrupt me" is interrupted. One that ends in a tab is completed instead of run.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 import threading

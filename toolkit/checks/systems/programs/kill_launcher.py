@@ -18,7 +18,7 @@ launcher, *others = map(int, line.split()[1:])
 handles = [_winapi.OpenProcess(_winapi.SYNCHRONIZE, False, number) for number in others]
 os.kill(launcher, 9)
 alive = [_winapi.WaitForSingleObject(handle, PATIENCE_MILLIS) == _winapi.WAIT_TIMEOUT for handle in handles]
-for number, lives in zip(others, alive):
+for number, lives in zip(others, alive, strict=True):
     if lives:
         os.kill(number, 9)
 print(f"{sum(alive)} of {len(alive)} survive")

@@ -18,12 +18,12 @@ java_options() { # java_options FROM TO: java.args has one option per line, afte
 }
 
 build_arguments() { # those for every JDK and cache
-  java_options 17 17
+  java_options "$oldest_java" "$oldest_java"
   printf '%s %s\n' -cp "$(quoted "$(jars | paste -s -d : -)")"
 }
 
 settings_arguments() { # those for this JDK and this cache
-  java_options 18 "$java_version"
+  java_options $((oldest_java + 1)) "$java_version"
   printf '%s\n' "$(quoted "-Djna.tmpdir=$DJL_CACHE_DIR/jna")"
 }
 
@@ -88,7 +88,7 @@ END
 
 first_cell='Experiment.ring(8).dirichlet(0.1).klAdam().run(1);'
 
-archive_key() { echo "$java_build"; java_options 18 "$java_version"; build_arguments; echo "$first_cell"; }
+archive_key() { echo "$java_build"; java_options $((oldest_java + 1)) "$java_version"; build_arguments; echo "$first_cell"; }
 
 archived() { # is there an archive, or was it tried, for this JDK and these jars?
   [ "$(cat "$archive.key" 2>/dev/null)" = "$(archive_key)" ] &&
@@ -142,7 +142,9 @@ prepare() { # prepare TOOL ...: the tools, the build, and the kernel as Jupyter 
 
 write_kernels() { # sets settings, that folder, and common_arguments, the file that all share
   settings=$own/settings/$({ kernel_json '' "$java"; echo "$java_version"; } | cksum | tr -c '0-9\n' -)
-  common_arguments=$own/settings/java.args
+  # A kernel that ./lab install gave an older Java misses its file, and so asks to be installed again.
+  common_arguments=$own/settings/java-$oldest_java.args
+  for file in "$own"/settings/java*.args; do [ "$file" = "$common_arguments" ] || rm -f "$file"; done
   spec=$settings/kernels/grapevine # the name that notebooks ask for
   mkdir -p "$spec"
   { build_arguments; archive_arguments; } | write "$common_arguments"
@@ -210,7 +212,7 @@ stock_kernel() { # JJava as pip brings it, with the toolkit on its class path; n
   [ -e "$jjava" ] || return 0
   mkdir -p "$spec"
   kernel_json "Java (JJava)" "$(quoted "$java"), \"--add-opens\", \"jdk.jshell/jdk.jshell=ALL-UNNAMED\", \"-Dai.djl.offline=true\",
-    \"--add-exports\", \"java.base/jdk.internal.module=ALL-UNNAMED\",
+    \"--add-exports\", \"java.base/jdk.internal.module=ALL-UNNAMED\", \"--enable-native-access=ALL-UNNAMED\",
     \"-Dorg.slf4j.simpleLogger.defaultLogLevel=warn\", \"-jar\", $(quoted "$jjava")" \
     "\"JJAVA_CLASSPATH\": $(quoted "$build/lib/grapevine.jar:$build/lib/grapevine-pretrained.jar:$build/lib/grapevine-studies.jar:$build/lib/grapevine-peers.jar:$root/toolkit/core/target/lib/*.jar:$root/toolkit/pretrained/target/lib/*.jar:$root/toolkit/kernel/target/lib/slf4j-simple-*.jar")," |
     write "$spec/kernel.json"

@@ -1,8 +1,10 @@
 # The tools: a JDK, Maven, JupyterLab and a browser, each found or set up inside build/; read by ./lab, whose words it uses.
 # shellcheck shell=sh disable=SC2034,SC2154  # root and build are set there, java, jupyter and others are used there
 
+oldest_java=25 oldest_python=3.15
+
 need() { # need TOOL ...: finds these tools or sets them up, asking one source after the other
-  for source in use_own from_pip from_conda from_apt from_pip from_apt; do
+  for source in use_own from_pip from_conda from_pip from_apt from_pip; do
     "$source" || continue
     find_all "$@" && return
     case $missing in *jupyter* | *nbconvert*) need_owner "Jupyter has to be set up" ;; esac
@@ -16,14 +18,20 @@ find_all() { # sets missing
   [ -z "$missing" ]
 }
 
-use_own() { # what was set up here comes before what the machine has
-  for folder in "$build/conda" "$build"/maven/* "$build/shellcheck/usr"; do
+use_own() { # what was set up here comes before what the machine has, unless it is too old
+  set -- "$build"/maven/* "$build/shellcheck/usr"
+  ! is_new_jdk "$build/conda/lib/jvm" || ! is_new_python "$build/conda/bin/python" || set -- "$build/conda" "$@"
+  for folder; do
     case $PATH in *"$folder/bin":*) ;; *) [ ! -d "$folder/bin" ] || PATH=$folder/bin:$PATH ;; esac
   done
-  for jdk in "$build/conda/lib/jvm" "$build"/java/*/Contents/Home "$build"/java/*; do
-    [ ! -x "$jdk/bin/javac" ] || { export JAVA_HOME="$jdk"; return; }
+  for jdk in "$build/conda/lib/jvm" "$build/java/home"; do
+    ! is_new_jdk "$jdk" || { export JAVA_HOME="$jdk"; return; }
   done
 }
+
+is_new_jdk() { [ -x "$1/bin/javac" ] && [ "$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$1/release")" -ge "$oldest_java" ]; } 2>/dev/null
+
+is_new_python() { "$1" -S -c "import sys; sys.exit(sys.version_info < (${oldest_python%.*}, ${oldest_python#*.}))" >/dev/null 2>&1; }
 
 # ---- what is there
 
@@ -33,32 +41,31 @@ find_java() { # sets java, java_build and java_version
   # The other lines change with JDK_JAVA_OPTIONS and its relatives.
   java_build=$(echo "$java_build" | sed -n -e '/^[A-Za-z]* version "/p' -e '/^[A-Za-z() ]* Runtime Environment/p')
   java_version=$(echo "$java_build" | sed -n 's/.* version "\([0-9]*\).*/\1/p')
-  has "${java%java}javac" && [ "${java_version:-0}" -ge 17 ] && return
+  has "${java%java}javac" && [ "${java_version:-0}" -ge "$oldest_java" ] && return
   [ -z "${JAVA_HOME:-}" ] ||
-    die "a JDK 17 or later is needed, got Java ${java_version:-none} in JAVA_HOME=$JAVA_HOME; unset it or choose another"
+    die "a JDK $oldest_java or later is needed, got Java ${java_version:-none} in JAVA_HOME=$JAVA_HOME; unset it or choose another"
   return 1
 }
 
-find_maven() { has mvn; }
+find_maven() { # one that does not start counts, so that the build shows its error
+  has mvn && ! mvn -B -v </dev/null 2>/dev/null | grep -Eq 'Apache Maven (2|3\.[0-9])\.'
+}
 
 monitored_mvn() { # mvn, whose downloads are shown on descriptor 3 and given up after a silence
-  if python3 -c 'import sys; sys.exit(sys.version_info < (3, 9))' 2>/dev/null; then
-    python3 "$root/toolkit/kernel/src/wheel/maven_monitor.py" mvn "$@" 2>&3 3>&-
+  if monitor=$(find_interpreter && echo "$interpreter"); then
+    "$monitor" "$root/toolkit/kernel/src/wheel/maven_monitor.py" mvn "$@" 2>&3 3>&-
   else # the limit then counts for each file
-    millis=${GRAPEVINE_MAVEN_TIMEOUT:-60}000
-    mvn -B -ntp "-Dmaven.wagon.rto=$millis" "-Daether.connector.requestTimeout=$millis" "$@" </dev/null
+    mvn -B -ntp "-Daether.transport.http.requestTimeout=${GRAPEVINE_MAVEN_TIMEOUT:-60}000" "$@" </dev/null
   fi
 }
 
 find_jupyter() { # sets jupyter: that of build/python or, after pip has had its turn, any that works; and interpreter, its Python
   ! installed jupyter || { jupyter=$build/python/bin/jupyter interpreter=$build/python/bin/python; return; }
   [ -n "$pip_tried" ] || return 1
-  for jupyter in jupyter /usr/bin/jupyter; do # that of a Python version manager may be there and not work
-    "$jupyter" nbconvert --version >/dev/null 2>&1 || continue
-    case $jupyter in /*) PATH=$(dirname "$jupyter"):$PATH ;; esac
-    for interpreter in "$(dirname "$(command -v "$jupyter")")/python3" python3; do
-      "$interpreter" -c 'import nbconvert' 2>/dev/null && return
-    done
+  jupyter=jupyter
+  jupyter nbconvert --version >/dev/null 2>&1 || return # that of a Python version manager may be there and not work
+  for interpreter in "$(dirname "$(command -v jupyter)")/python3" python3; do
+    is_new_python "$interpreter" && "$interpreter" -c 'import nbconvert' 2>/dev/null && return
   done
   return 1
 }
@@ -68,8 +75,8 @@ find_nbconvert() { # sets interpreter: a Python that runs notebooks, with or wit
 }
 
 find_interpreter() { # sets interpreter: a Python for exec and job, which need no packages
-  for interpreter in "$build/python/bin/python" python3 /usr/bin/python3; do
-    "$interpreter" -S -c 'import sys; sys.exit(sys.version_info < (3, 9))' >/dev/null 2>&1 && return
+  for interpreter in "$build/python/bin/python" python3 "python$oldest_python" /usr/bin/python3; do
+    is_new_python "$interpreter" && return
   done
   return 1
 }
@@ -85,7 +92,6 @@ find_tests() { installed tests; } # what drives kernels and JupyterLab in ./lab 
 find_linters() { installed linters; }
 find_tensorboard() { installed tensorboard; }
 find_huggingface() { installed huggingface; }
-find_jdks() { installed jdk; } # what fetches them
 find_site() { installed site; }
 find_shellcheck() { has shellcheck; }
 
@@ -97,8 +103,8 @@ find_browser() { # sets browser
 }
 
 find_python() { # sets python: one that makes environments, and not too old for what goes into ours
-  for python in python3 /usr/bin/python3; do
-    "$python" -c 'import sys, venv, ensurepip; sys.exit(sys.version_info < (3, 9))' >/dev/null 2>&1 && return
+  for python in python3 "python$oldest_python" /usr/bin/python3; do
+    is_new_python "$python" && "$python" -c 'import venv, ensurepip' >/dev/null 2>&1 && return
   done
   return 1
 }
@@ -133,7 +139,6 @@ from_pip() {
       linters) load linters "ruff and mypy" ;;
       tensorboard) load tensorboard TensorBoard ;;
       huggingface) load huggingface "Hugging Face's client" ;;
-      jdks) load jdk "what fetches a JDK" ;;
       site) load site Sphinx ;;
       shellcheck) ! has apt-get || load shellcheck ShellCheck ;;
       browser) load browser Chromium ;;
@@ -186,12 +191,12 @@ load_packages() { # load_packages LIST [OPTION]
     environment_key "$1" >"$build/python/$1.key"
 }
 
-load_maven() { "$build/python/bin/python" "$root/toolkit/kernel/src/wheel/maven.py" "$build/maven"; }
+load_maven() { rm -rf "$build/maven" && "$build/python/bin/python" "$root/toolkit/kernel/src/wheel/maven.py" "$build/maven"; }
 
 # ---- from conda, and from Debian's packages
 
 from_conda() {
-  case $missing in *java* | *maven* | *jupyter* | *nbconvert* | *interpreter*) ;; *) return 1 ;; esac # it has no browser, and its JDK would hide the machine's
+  case $missing in *java* | *jupyter* | *nbconvert* | *interpreter*) ;; *) return 1 ;; esac # it has neither Maven nor a browser, and its JDK would hide the machine's
   for conda in mamba conda micromamba ''; do has "$conda" && break; done
   [ -n "$conda" ] || return
   case $conda in micromamba) set -- create ;; *) set -- env create ;; esac
@@ -208,37 +213,40 @@ from_apt() {
   has apt-get || return
   if [ "$(id -u)" = 0 ]; then set -- env; elif sudo -n true 2>/dev/null; then set -- sudo; else return 1; fi
   set -- "$@" DEBIAN_FRONTEND=noninteractive apt-get -qq -o DPkg::Lock::Timeout=300
-  say "missing:$missing; installing Debian packages"
+  say "missing:$missing; looking for Debian packages"
   "$@" update </dev/null >&2 || say "apt-get update failed; is there a network?"
-  # shellcheck disable=SC2046  # one word per package
-  "$@" install -y --no-install-recommends $(debian_packages) </dev/null >"$build/apt.log" 2>&1 ||
+  packages=$(debian_packages)
+  [ -n "$packages" ] || return
+  # shellcheck disable=SC2086  # one word per package
+  "$@" install -y --no-install-recommends $packages </dev/null >"$build/apt.log" 2>&1 ||
     { cat "$build/apt.log" >&2; say "apt-get install failed; is there a network?"; return 1; }
 }
 
-debian_packages() {
+debian_packages() { # not every release has a JDK and a Python that are new enough
   for tool in $missing; do
     case $tool in
-      java) for jdk in openjdk-17-jdk-headless default-jdk-headless; do
-              apt-cache show "$jdk" >/dev/null 2>&1 && break
-            done
-            echo "$jdk fonts-dejavu-core libfontconfig1 libharfbuzz0b" ;;
-      maven | shellcheck) echo "$tool" ;;
+      java) ! offered "openjdk-$oldest_java-jdk-headless" || echo fonts-dejavu-core libfontconfig1 libharfbuzz0b ;;
+      shellcheck) echo "$tool" ;;
       browser) echo chromium ;;
-      interpreter) echo python3 ;;
-      site | tensorboard | huggingface | jdks) echo python3-venv ;;
-      *) [ -z "$pip_tried" ] && echo python3-venv || echo jupyter-notebook jupyter-nbconvert python3-nbclient jupyter-client ;;
+      *) find_python || offered "python$oldest_python-venv" || : ;;
     esac
   done
 }
 
+offered() { apt-cache show "$1" 2>/dev/null | grep -q '^Package: ' && echo "$1"; }
+
 how_to_install() {
-  cat >&2 <<MISSING
-lab: missing:$missing. Grapevine needs a JDK 17 or later, Maven, and Python 3.9 or later with venv, for JupyterLab in build/;
-./lab test --all needs Chromium and ShellCheck as well. One of these installs them:
-  apt    sudo apt-get install $(missing='java maven jupyter browser shellcheck' pip_tried='' && debian_packages | paste -s -d ' ' -)
-  dnf    sudo dnf install java-21-openjdk-devel maven python3 dejavu-sans-fonts chromium ShellCheck
-  brew   brew install openjdk@21 maven python shellcheck && export JAVA_HOME="\$(brew --prefix openjdk@21)/libexec/openjdk.jdk/Contents/Home"
-  conda  conda env create -f environment.yml && conda activate grapevine && conda install -c conda-forge shellcheck     (needs no root)
+  if find_python; then
+    say "missing:$missing. With a network, ./lab fetches its Python packages, a JDK $oldest_java and Maven 3.10 into build/."
+  else
+    cat >&2 <<MISSING
+lab: missing:$missing. Grapevine needs Python $oldest_python or later with venv, got $(python3 -V 2>/dev/null || echo none); ./lab fetches the rest.
+Install conda, mamba or micromamba, with which ./lab fetches Python too, or run one of these:
+  uv python install $oldest_python
+  brew install python@$oldest_python
+  sudo dnf install python$oldest_python
 MISSING
+  fi
+  case $missing in *browser* | *shellcheck*) say "these tests also need Chromium and ShellCheck; install them with your system's package manager" ;; esac
   exit 1
 }

@@ -3,8 +3,6 @@
 ./lab wheel has built them, and lists them in GRAPEVINE_WHEEL_JARS. For pip they are built here, in a copy of the sources.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 import sys
@@ -17,9 +15,9 @@ from xml.etree import ElementTree
 from hatchling.builders.hooks.plugin.interface import BuildHookInterface
 
 sys.path.insert(0, str(Path(__file__).parent))
+from grapevine_kernel import jdk, jdk_cache  # noqa: E402  # first, since it refuses an old Python
 import maven  # noqa: E402
 import wheel_size  # noqa: E402
-from grapevine_kernel import jdk, jdk_cache  # noqa: E402
 
 ENGINES = ("pytorch-native-", "mxnet-native-")  # the jars that are built for one platform
 

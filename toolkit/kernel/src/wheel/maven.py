@@ -1,11 +1,11 @@
-"""Runs Maven for pip's build, and fetches it where it is not installed. For ./lab: maven.py FOLDER fetches it."""
-
-from __future__ import annotations
+"""Runs Maven for pip's build, and fetches it where it is missing or too old. For ./lab: maven.py FOLDER fetches it."""
 
 import hashlib
 import io
 import os
+import re
 import shutil
+import subprocess
 import sys
 import tarfile
 from pathlib import Path
@@ -14,18 +14,28 @@ import maven_monitor
 import requests  # type: ignore[import-untyped]
 from grapevine_kernel.jdk import find_java
 
-VERSION = "3.9.11"
-SHA256 = "4b7195b6a4f5c81af4c0212677a32ee8143643401bc6e1e8412e6b06ea82beac"
+VERSION = "3.10.3"
+SHA256 = "b1700e1b386c37af31b844749c33b478b7074646af6bd7f399eede47538176a1"
+OLDEST = (3, 10)
 CENTRAL = "https://repo.maven.apache.org/maven2"
 
 
 def run(project: Path, *arguments: str) -> None:
     """Runs Maven in the project's folder, and exits if it fails."""
     java = find_java().java
-    installed = shutil.which("mvn")
+    installed = _installed()
     command = [installed] if installed else _without_shell(java, fetch(project / "maven"), project)
     if maven_monitor.call([*command, "-q", "--strict-checksums", *arguments], project):
         sys.exit("Maven could not build Grapevine; its messages are above")
+
+
+def _installed() -> str | None:
+    """The mvn on the PATH, unless it is too old or does not start."""
+    if not (mvn := shutil.which("mvn")):
+        return None
+    said = subprocess.run([mvn, "-B", "-v"], stdin=subprocess.DEVNULL, capture_output=True, text=True, errors="replace").stdout
+    version = re.search(r"Apache Maven (\d+)\.(\d+)", said)
+    return mvn if version and (int(version[1]), int(version[2])) >= OLDEST else None
 
 
 def _without_shell(java: str, home: Path, project: Path) -> list[str]:
@@ -44,7 +54,7 @@ def fetch(folder: Path) -> Path:
     """Unpacks Maven below the folder, and returns its home. MVNW_REPOURL names a mirror, as for the Maven Wrapper."""
     repository = (os.environ.get("MVNW_REPOURL") or CENTRAL).rstrip("/")
     url = f"{repository}/org/apache/maven/apache-maven/{VERSION}/apache-maven-{VERSION}-bin.tar.gz"
-    remedy = "install Maven, or let MVNW_REPOURL name a mirror of Maven Central"
+    remedy = "install Maven 3.10 or later, or let MVNW_REPOURL name a mirror of Maven Central"
     print(f"fetching Maven {VERSION} (9 MB)", file=sys.stderr, flush=True)
     try:
         response = requests.get(url, timeout=(15, maven_monitor.limit()))
@@ -54,7 +64,6 @@ def fetch(folder: Path) -> Path:
     if hashlib.sha256(response.content).hexdigest() != SHA256:
         sys.exit(f"Grapevine's build needs Maven, got a file with a wrong checksum from {url}; {remedy}")
     with tarfile.open(fileobj=io.BytesIO(response.content)) as archive:
-        archive.extraction_filter = getattr(tarfile, "data_filter", None)  # early versions of Python 3.9 have none
         archive.extractall(folder)
     return folder / f"apache-maven-{VERSION}"
 

@@ -4,8 +4,6 @@ Maven's own timeout counts anew for each file, checksum and repository. Only its
 stalled one, so the arguments have neither -B nor -ntp, and -q is applied here. Maven's output goes to stdout, the progress to stderr.
 """
 
-from __future__ import annotations
-
 import os
 import queue
 import re
@@ -73,10 +71,10 @@ class Downloads:
 def call(command: Sequence[str], folder: os.PathLike[str] | None = None) -> int:
     """Maven's exit status."""
     downloads = Downloads(limit())
-    # These end a file that stalls while other files or modules go on.
-    timeouts = [f"-D{name}={1000 * (downloads.limit + 10)}" for name in ("maven.wagon.rto", "aether.connector.requestTimeout")]
+    # It ends a file that stalls while other files or modules go on.
+    timeout = f"-Daether.transport.http.requestTimeout={1000 * (downloads.limit + 10)}"
     maven = subprocess.Popen(
-        [*(word for word in command if word != "-q"), "-Dstyle.color=never", *timeouts],
+        [*(word for word in command if word != "-q"), "-Dstyle.color=never", timeout],
         cwd=folder,
         stdin=subprocess.DEVNULL,
         stdout=subprocess.PIPE,

@@ -1,7 +1,5 @@
 """Keeps the wheel small enough for PyPI."""
 
-from __future__ import annotations
-
 import re
 import sys
 import zipfile

@@ -55,7 +55,7 @@ def train(make: Optimizers, reset: bool = False) -> list[float]:
                     optimizer.step()
                     optimizer.zero_grad()
         with torch.no_grad():
-            for one, other in zip(models[0].values(), models[1].values()):
+            for one, other in zip(models[0].values(), models[1].values(), strict=True):
                 other.copy_(one.add_(other).div_(2))
     return flat(models[0]).tolist()
 

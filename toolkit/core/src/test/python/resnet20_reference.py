@@ -5,6 +5,7 @@ and the gradient's inner product with more numbers of that formula.
 """
 
 from collections.abc import Callable
+from itertools import pairwise
 
 import torch
 import torch.nn.functional as F
@@ -29,7 +30,7 @@ class Basic(nn.Module):
 
 def resnet20(norm: Norm) -> nn.Module:
     widths = [16] * 4 + [32] * 3 + [64] * 3
-    blocks = [Basic(before, after, norm) for before, after in zip(widths, widths[1:])]
+    blocks = [Basic(before, after, norm) for before, after in pairwise(widths)]
     first = [nn.Conv2d(3, 16, 3, 1, 1, bias=False), norm(16), nn.ReLU()]
     return nn.Sequential(*first, *blocks, nn.AdaptiveAvgPool2d(1), nn.Flatten(), nn.Linear(64, CLASSES))
 

@@ -56,7 +56,7 @@ def same_table():
     words = FRUIT.astype({"sprayed": str, "picked": str})
     types = ["REAL", "REAL", "INTEGER", sorted(set(FRUIT.soil)), ["True", "False"], "STRING", ["ripe", "green"]]
     with open(OUT / "fruit.arff", "w", encoding="utf-8") as file:
-        arff.dump({"relation": "fruit", "attributes": list(zip(words, types)), "data": words.values.tolist()}, file)
+        arff.dump({"relation": "fruit", "attributes": list(zip(words, types, strict=True)), "data": words.values.tolist()}, file)
 
 
 def workbooks():

@@ -48,7 +48,7 @@ def train(
                     torch.nn.utils.clip_grad_norm_(x, 1.5)
                 optimizer.step()
         with torch.no_grad():
-            for x, mixed in zip(models, weights @ torch.stack(models)):
+            for x, mixed in zip(models, weights @ torch.stack(models), strict=True):
                 x.copy_(mixed)
     return [x.tolist() for x in models]
 

@@ -251,5 +251,5 @@ class ControlTests:
             play(60)
         after = memory()
         print("MB of the kernel's heap, of its process and of the page's heap:", before, after)
-        for first, last, allowed in zip(before, after, (15, 100, 15)):  # the run's history has about 1 kB in ten rounds
+        for first, last, allowed in zip(before, after, (15, 100, 15), strict=True):  # the run's history has about 1 kB in ten rounds
             self.assertLess(last - first, allowed)

@@ -2,14 +2,12 @@
 
 import csv
 import shutil
-import sys
 import unittest
-from unittest import mock
 
 import nbformat
 
 from effort import load_tests, long  # noqa: F401
-from lab_commands import BUILD, ROOT, LabCase
+from lab_commands import ROOT, LabCase
 
 # After n rounds, every client's model is n * scale * shift().
 ALGORITHM = """record Drift() implements Algorithm<Drift.State> {
@@ -21,14 +19,6 @@ SWEEP = """var experiment = Experiment.complete(2).consensusOnly().algorithm(new
 var sweep = Sweep.of(experiment).algorithm("drift", e -> e).seeds(0);"""
 SAVED = """var results = sweep.saveTo(Path.of("sweep.json")).run(2);
 System.out.println("computed " + results.computed() + ", value " + results.mean("drift", "value"));"""
-ON_ANY_JDK = """var pulled = Experiment.ring(4).data(new Digits(120, 40, 0)).model("softmax").algorithm(new Pulled(0.1))
-        .schedule(new Switched(Kind.SAME, List.of()));
-var sweep = Sweep.of(pulled).algorithm("own", e -> e).seeds(0, 1);
-System.out.println("saved, computed " + sweep.saveTo("sweep.json").run(3).computed());
-if (Files.exists(Path.of("runs.csv"))) System.out.println("published, computed " + sweep.reuse("runs.csv").run(3).computed());
-else sweep.saveTo("sweep.json").run(3).publish("runs.csv");
-pulled.checkpointEvery(5, "long.run").run(Files.exists(Path.of("long.run")) ? 25 : 20).close();
-samples.forEach((name, code) -> System.out.println("hash " + grapevine.lab.code.CodeHash.ofValues(List.of(code), true).hash()));"""
 
 
 def settings(scale, shift):
@@ -42,7 +32,7 @@ class EditedCells(LabCase):
         nbformat.write(nbformat.v4.new_notebook(cells=cells), self.folder / "edited.ipynb")
         self.lab("run", "edited.ipynb", "--output", "out")
         ran = nbformat.read(next((self.folder / "out").rglob("edited.ipynb")), 4)
-        for (code, lines), cell in zip(steps, ran.cells):
+        for (code, lines), cell in zip(steps, ran.cells, strict=True):
             text = "".join(output.text for output in cell.outputs if output.get("name") == "stdout")
             self.assertEqual(lines or [], [line.partition(";")[0] for line in text.splitlines() if "value " in line or "`" in line], code)
         return ran
@@ -74,28 +64,6 @@ class EditedCells(LabCase):
         said = self.lab("exec", "-", typed=edited + job + '"job " + sent.mean("drift", "value")')
         self.assertIn("job 30.0", said)
         self.assertIn("computed 0, value 30.0", self.lab("exec", "-", typed=settings(5, 3) + ALGORITHM + SWEEP + SAVED))
-
-    @long
-    def test_sweeps_and_checkpoints_of_one_jdk_are_reused_on_another(self):
-        with mock.patch.object(sys, "path", [str(ROOT / "toolkit/checks"), *sys.path]):
-            from tools import installed_jdk
-        homes = [installed_jdk(17), installed_jdk(25)]
-        if not all(homes):
-            self.skipTest("it needs a JDK 17 and a JDK 25; name their folders in JAVA_HOME_17 and JAVA_HOME_25")
-        self.environment.setdefault("DJL_CACHE_DIR", str(BUILD / "djl"))
-        lines = (ROOT / "toolkit/kernel/src/lab/java.args").read_text("utf-8").splitlines()
-        options = [*(line.split()[1] for line in lines if line.startswith("17 ")), f"@{BUILD / 'settings/java.args'}"]
-        script = (ROOT / "toolkit/core/src/test/resources/stored/scripts/any-jdk.jsh").read_text("utf-8") + ON_ANY_JDK
-        for order in homes, homes[::-1]:
-            shutil.rmtree(self.folder)
-            self.folder.mkdir()
-            written, read = (self.call(home / "bin/java", *options, "grapevine.kernel.Exec", "-", typed=script) for home in order)
-            self.assertIn("saved, computed 2", written)
-            for line in "saved, computed 0", "published, computed 0", "goes on from round 20":
-                self.assertIn(line, read)
-            hashes = [[line for line in said.splitlines() if line.startswith("hash ")] for said in (written, read)]
-            self.assertEqual(hashes[0], hashes[1])
-            self.assertEqual(7, len(set(hashes[0])))
 
     def test_a_submission_that_uses_one_name_in_two_answers_gets_all_points(self):
         shutil.copytree(ROOT / "toolkit/kernel/src/test/notebooks/reused-name", self.folder, dirs_exist_ok=True)

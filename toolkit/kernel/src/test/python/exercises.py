@@ -10,6 +10,7 @@ import shutil
 import sys
 import tempfile
 import unittest
+from itertools import pairwise
 from unittest import mock
 
 import nbformat
@@ -129,7 +130,7 @@ class Lessons(unittest.TestCase):
     def test_the_text_after_each_prediction_begins_folded(self):
         for path in COURSE.glob("*.ipynb"):
             texts = [cell.source for cell in nbformat.read(path, 4).cells if cell.cell_type == "markdown"]
-            for question, answer in zip(texts, texts[1:]):
+            for question, answer in pairwise(texts):
                 self.assertEqual("**Before you run" in question, answer.startswith("<details>"), (path.name, answer))
 
     def test_each_after_java_proves_its_theorems_and_draws_a_bound(self):
@@ -163,7 +164,7 @@ class NearMisses(unittest.TestCase):
         for lesson in sorted(path.stem for path in COURSE.glob("*.ipynb")):
             exercises = [cell for cell in code_cells(lesson) if "solution" in cell.metadata]
             self.assertEqual(len(exercises), len(NEAR_MISSES.get(lesson, [])), lesson)
-            for cell, (right, *wrong) in zip(exercises, NEAR_MISSES.get(lesson, [])):
+            for cell, (right, *wrong) in zip(exercises, NEAR_MISSES.get(lesson, []), strict=False):
                 self.assertIn(right, solution(cell), lesson)
                 self.assertGreaterEqual(len({*wrong} - {right}), 2, lesson)
 
@@ -192,7 +193,7 @@ class NearMisses(unittest.TestCase):
                 self.assertIn(verdict, notebook.cells[index].outputs[-1].data["text/plain"])
 
     def assert_below(self, traces, curve, bound):
-        points = {trace["name"]: dict(zip(trace["x"], trace["y"])) for trace in traces}
+        points = {trace["name"]: dict(zip(trace["x"], trace["y"], strict=True)) for trace in traces}
         pairs = [(y, points[bound][x]) for x, y in points[curve].items() if y is not None and points[bound][x] is not None]
         self.assertGreater(len(pairs), 2, bound)
         self.assertEqual([], [(y, most) for y, most in pairs if y > most + 1e-12], bound)

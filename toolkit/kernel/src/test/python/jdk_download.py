@@ -20,7 +20,7 @@ from pip_commands import ROOT, SOURCES, Case
 
 FIND = "from grapevine_kernel.jdk import find_java; print('found', find_java().java)"
 JAVA = """#!/bin/sh\necho 'openjdk version "{}"' >&2\n"""
-RECORD = {"name": "openjdk", "version": "21.0.10", "build": "0", "build_number": 0, "depends": [], "subdir": "noarch"}
+RECORD = {"name": "openjdk", "version": "25.0.2", "build": "0", "build_number": 0, "depends": [], "subdir": "noarch"}
 # One of rattler's threads gets its answer only while Python shuts down, as that of a busy solver does.
 INTERRUPTED = """
 import asyncio, signal, socket, sys, time, rattler
@@ -60,7 +60,7 @@ def package(java, trusted=""):
 class Channel(BaseHTTPRequestHandler):
     def do_GET(self):
         test = self.server.test
-        index = {"packages": {"openjdk-21.0.10-0.tar.bz2": test.record} if "/noarch/" in self.path else {}}
+        index = {"packages": {"openjdk-25.0.2-0.tar.bz2": test.record} if "/noarch/" in self.path else {}}
         is_package = self.path.endswith(".tar.bz2")
         body = test.served if is_package else json.dumps(index).encode()
         self.send_response_only(200 if "/gone/" not in self.path and (is_package or self.path.endswith(".json")) else 404)
@@ -79,7 +79,6 @@ class Channel(BaseHTTPRequestHandler):
         self.end_headers()
 
 
-@unittest.skipIf(sys.version_info < (3, 10), "the download of a JDK needs Python 3.10")
 class Download(Case):
     @classmethod
     def setUpClass(cls):
@@ -91,7 +90,7 @@ class Download(Case):
     def setUp(self):
         super().setUp()
         self.downloads = 0
-        self.serve(package(JAVA.format(21)))
+        self.serve(package(JAVA.format(25)))
         self.begun, self.may_end = threading.Event(), threading.Event()
         self.may_end.set()
         self.server = ThreadingHTTPServer(("127.0.0.1", 0), Channel)
@@ -120,12 +119,12 @@ class Download(Case):
         return process
 
     def test_a_second_start_needs_no_network_and_is_quiet(self):
-        self.assertIn("fetching OpenJDK 21.0.10", self.find())
+        self.assertIn("fetching OpenJDK 25.0.2", self.find())
         self.end_network()
         self.assertRegex(self.find(), r"\Afound .*/cache/grapevine/jdk/.*/java\n\Z")
 
     def test_an_installed_jdk_is_preferred_unless_it_is_too_old(self):
-        for version, place in (11, "cache"), (17, "java"):
+        for version, place in (24, "cache"), (25, "java"):
             for name in "java", "javac":
                 (self.folder / name).write_text(JAVA.format(version))
                 (self.folder / name).chmod(0o755)
@@ -137,7 +136,6 @@ class Download(Case):
             "": "The download of a JDK failed: .*127.0.0.1.*try again.\n",
             "import os; os.environ['GRAPEVINE_OFFLINE'] = '1';": "No JDK is fetched while GRAPEVINE_OFFLINE is set.\n",
             "import sys; sys.modules['rattler'] = None;": "With the extra lab, .*",
-            "import sys; sys.version_info = (3, 9);": "The download of a JDK needs Python 3.10 or later, got Python 3.9; .*",
         }.items():
             self.assertRegex(self.find(before, status=1), rf"(?s)got none on the PATH[^\n]*\n +\w+ install [^\n]*\n{reason}\Z")
 
@@ -150,7 +148,7 @@ class Download(Case):
             self.assertNotIn("sesame", said)
 
     def test_a_package_with_another_checksum_or_none_is_refused(self):
-        self.served = package(JAVA.format(22))
+        self.served = package(JAVA.format(26))
         self.assertRegex(self.find(status=1), "(?i)mismatch")
         del self.record["sha256"]
         self.assertIn("has no SHA-256", self.find(status=1))

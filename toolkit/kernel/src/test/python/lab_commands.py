@@ -30,6 +30,15 @@ BUILD = ROOT / "build"
 CHECKS = 'for (int i = 1; i < 3; i++) Check.same(i, 2);\nCheck.same(3, 4).about("x");\nCheck.same(5, 6)'
 SETTINGS = """String.join(",", System.getenv("GRAPEVINE_DATASETS"), System.getenv("DJL_CACHE_DIR"),
     System.getProperty("jna.tmpdir"), System.getProperty("chosen.jdk"))"""
+SESSION = """record Averaging() implements ClientAlgorithm {
+    public void round(Federation all) {
+        all.clients(me -> { me.model().train(0.1); me.sendToNeighbors("x", me.model().weights()); });
+        all.clients(me -> me.model().set(me.inbox("x").weightedMean()));
+    }
+}
+Experiment.ring(4).dirichlet(0.1).compare(new KlAdam(), new Averaging()).run(3).chart().save("chart.pdf");
+Experiment.ring(4).model("lenet").run(1).chart().save("chart.png");
+Sweep.of(Experiment.ring(4).algorithm(new Averaging())).seeds(0).saveTo("sweep.json").run(1).table("loss");"""
 FIRST_STEPS = """var plain = List.of("gossip SGD", "SGP", "GT", "QGM");
 for (String name : Stream.concat(plain.stream(), Stream.of("Euclidean-Adam", "KL", "averaged v")).toList()) {
     double rate = Math.max(sharedRate, Arrays.stream(plain.contains(name) ? sgdRates : adamRates).max().orElseThrow());
@@ -95,6 +104,10 @@ class Commands(LabCase):
         self.assertRegex(self.lab("doctor"), r"(?s)\nok +engine +PyTorch 2.*\nok +kernel [^\n]*my notebooks.*java.args.*Nothing failed")
         self.environment["JAVA_HOME"] = str(self.folder)
         self.assertRegex(self.lab("doctor", status=1), r"(?s)FAILED Java .*correct or unset it.*\nok +cache")
+
+    def test_exec_prints_no_warning_of_the_jvm(self):
+        done = subprocess.run([ROOT / "lab", "exec", "-"], cwd=self.folder, env=self.environment, input=SESSION, text=True, capture_output=True)
+        self.assertEqual((0, ""), (done.returncode, re.sub(r"(?m)^(round \d+/\d+|NOTE: Picked up) .*\n", "", done.stderr)))
 
     def test_gpu_needs_its_download(self):
         """gpu_download.py tests the download itself."""
@@ -409,7 +422,7 @@ class Commands(LabCase):
             for free in one, other:
                 free.bind(("127.0.0.1", 0))
             ports = [free.getsockname()[1] for free in (one, other)]
-        sites = "".join(f'.site("{site}", "127.0.0.1:{port}", "{key}", 50)' for site, port, key in zip("ab", ports, keys))
+        sites = "".join(f'.site("{site}", "127.0.0.1:{port}", "{key}", 50)' for site, port, key in zip("ab", ports, keys, strict=True))
         table = ROOT / "notebooks/my.csv"
         said = self.lab(
             "exec",
@@ -519,8 +532,8 @@ class Commands(LabCase):
             expected = [*noted[f"{folder}/{name}"], [later[name][count] for count in counts], *values.values()]
             actual = [*models, [last[count] for count in counts], *(last["values"][metric] for metric in values)]
             self.assertEqual(list(map(len, expected)), list(map(len, actual)), name)
-            for row, other in zip(expected, actual):
-                for then, now in zip(row, other):
+            for row, other in zip(expected, actual, strict=True):
+                for then, now in zip(row, other, strict=True):
                     self.assertAlmostEqual(then, now, delta=1e-5, msg=name)
         return said
 

@@ -3,8 +3,6 @@
 It also reads the files to upload by the rules of the platforms' importers. It needs only Python's own library.
 """
 
-from __future__ import annotations
-
 import copy
 import csv
 import io

@@ -108,11 +108,11 @@ class PeersInNamespaces(unittest.TestCase):
 
     def counts(self, site):
         names, _, numbers = re.findall(r"^ *(peer .*)\n(-+)\n(.*)", self.log(site), re.MULTILINE)[-1]
-        return dict(zip(*([cell.strip() for cell in row.split("|")] for row in (names, numbers))))
+        return dict(zip(*([cell.strip() for cell in row.split("|")] for row in (names, numbers)), strict=False))
 
     def test_three_machines_learn_through_a_cut_link_and_a_killed_peer(self):
         keys = [self.lab("peer", "--new-key", f"{site}/site.key").strip() for site in SITES]
-        sites = "".join(f'.site("{site}", "192.0.2.{number}:7001", "{key}")' for number, (site, key) in enumerate(zip(SITES, keys), 1))
+        sites = "".join(f'.site("{site}", "192.0.2.{number}:7001", "{key}")' for number, (site, key) in enumerate(zip(SITES, keys, strict=True), 1))
         self.lab("exec", "-", typed=PLAN % (ROUNDS, sites))
 
         shy = self.peer("north")

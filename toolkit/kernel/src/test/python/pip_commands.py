@@ -4,6 +4,7 @@ One real installation runs with ./lab test --all, and the others with --long.
 FromGit also runs on Windows and macOS, with no package but pip.
 """
 
+import ast
 import csv
 import itertools
 import json
@@ -119,7 +120,7 @@ class PackageCase(Case):
 
     def fake_jdk(self, script, processor="amd64"):
         """Its java tells its version and processor as a real one does, and otherwise runs the script."""
-        settings = f"""printf 'Property settings:\\n    os.arch = {processor}\\n\\nopenjdk version "17"\\n' >&2"""
+        settings = f"""printf 'Property settings:\\n    os.arch = {processor}\\n\\nopenjdk version "25"\\n' >&2"""
         self.program("javac", "")
         self.program("java", f"""[ "$*" != '-XshowSettings:properties -version' ] || {{ {settings}; exit; }}\n{script}""")
 
@@ -274,17 +275,35 @@ class Package(PackageCase):
         for system, says, got, remedy in [
             ("Darwin", "Unable to locate a Java Runtime.", "none", "brew install"),
             ("Windows", 'java version "1.8.0_401"', "Java 8", "winget install"),
-            ("Linux", 'openjdk version "21.0.2"', "a Java without a compiler", "conda install"),
+            ("Linux", 'openjdk version "25.0.2"', "a Java without a compiler", "conda install"),
         ]:
             self.program("java", f"echo '{says}' >&2")
             code = f"import platform; platform.system = lambda: {system!r}; import grapevine_kernel.__main__"
-            self.assertRegex(self.python(code, status=1), rf"needs a JDK 17 or later, got {got} .*\n +{remedy}")
+            self.assertRegex(self.python(code, status=1), rf"needs a JDK 25 or later, got {got} .*\n +{remedy}")
+
+    def test_apt_is_named_only_where_it_has_a_jdk_that_is_new_enough(self):
+        for says, remedy in ("Package: openjdk-25-jdk", "apt-get install openjdk-25-jdk"), ("", "conda install"):
+            self.program("apt-cache", f"echo '{says}'")
+            self.assertIn(remedy, self.python("import platform; platform.system = lambda: 'Linux'; import grapevine_kernel.__main__", status=1))
+
+    def test_the_build_refuses_an_old_python_before_it_reads_newer_syntax(self):
+        self.environment["PYTHONPATH"] = str(SOURCES)
+        code = "import sys, hatchling.builders.hooks.plugin.interface; sys.version_info = (3, 14); import hatch_build"
+        self.assertRegex(self.python(code, status=1), r"\AGrapevine needs Python 3.15 or later, got Python .*\n\Z")
+        for file in "hatch_build.py", "grapevine_kernel/__init__.py":
+            ast.parse((SOURCES / file).read_text("utf-8"), feature_version=(3, 8))
+
+    def test_the_build_takes_an_installed_maven_unless_it_is_too_old(self):
+        self.environment["PYTHONPATH"] = str(SOURCES)
+        for version, taken in ("3.9.16", False), ("3.10.0", True), ("4.0.0", True):
+            self.program("mvn", f"echo 'Apache Maven {version} (abc)'")
+            self.assertEqual(f"{self.folder / 'mvn' if taken else None}\n", self.python("import maven; print(maven._installed())"))
 
     def test_run_shows_why_a_kernel_did_not_start(self):
         shutil.copytree(SOURCES / "kernelspec", self.folder / "kernels/grapevine")
         self.environment.update(JUPYTER_PATH=str(self.folder), JAVA_HOME=str(self.folder))
         said = self.grapevine("run", self.notebook("a.ipynb", "1"), status=1)
-        self.assertRegex(said, r"before the first cell: .*\n +Grapevine needs a JDK 17 or later, got none in JAVA_HOME")
+        self.assertRegex(said, r"before the first cell: .*\n +Grapevine needs a JDK 25 or later, got none in JAVA_HOME")
 
     def as_on_windows(self, handle_wait, java, status):
         """Starts the launcher with Jupyter's handle 1200, and a script as Java."""
@@ -525,10 +544,7 @@ class FromCheckout(Installed):
 
 
 @long
-@unittest.skipIf(sys.version_info < (3, 10), "the download of a JDK needs Python 3.10")
 class WithoutJava(FromCheckout):
-    """The fetched JDK is newer than most installed ones, and its compiler has more warnings that would end the build."""
-
     programs = ("git",)
 
     @classmethod
@@ -631,7 +647,7 @@ class InstallAdvice(Case):
 
     GRADING = "install_command('grading')"
 
-    def advice(self, installer: str, marks: list[str], call: str = GRADING, origin: object = None, minor: int = 12) -> str:
+    def advice(self, installer: str, marks: list[str], call: str = GRADING, origin: object = None) -> str:
         top = Path(tempfile.mkdtemp(dir=self.folder))
         info = top / "env/grapevine_kernel-1.dist-info"
         info.mkdir(parents=True)
@@ -647,10 +663,7 @@ class InstallAdvice(Case):
             sys.modules["nbgrader"] = None
             import packaging.requirements, urllib.request
             from grapevine_kernel.install_advice import *
-            from grapevine_kernel.jdk_cache import refusal
-            sys._base_executable, sys.version_info = "/opt/python", (3, {minor})
-            if {minor} < 10:
-                sys.modules["rattler"] = None
+            sys._base_executable = "/opt/python"
             print({call}, end="")"""
         return self.call(sys.executable, "-c", script, info.parent, SOURCES)
 
@@ -658,30 +671,19 @@ class InstallAdvice(Case):
         wheel, cache, pipx = "'/my files/g.whl[grading,lab]'", "CACHEDIR.TAG", "env/pipx_metadata.json"
         self.assertEqual("python -m pip install 'nbgrader>=0.9'", self.advice("pip", []))
         self.assertEqual("uv pip install --python python 'nbgrader>=0.9'", self.advice("uv", ["env/CACHEDIR.TAG"]))
-        self.assertEqual(f"uv tool install --python '>=3.10' {wheel}", self.advice("uv", ["env/uv-receipt.toml"]))
-        self.assertEqual(f"uvx --python '>=3.10' --from {wheel} grapevine grade 'my class'", self.advice("uv", [cache]))
+        self.assertEqual(f"uv tool install --python '>=3.15' {wheel}", self.advice("uv", ["env/uv-receipt.toml"]))
+        self.assertEqual(f"uvx --python '>=3.15' --from {wheel} grapevine grade 'my class'", self.advice("uv", [cache]))
         for installer in "pip", "uv":
             self.assertEqual("pipx inject env 'nbgrader>=0.9'", self.advice(installer, [pipx]))
             again = f"pipx run --python /opt/python --spec {wheel} grapevine grade 'my class'"
             self.assertEqual(again, self.advice(installer, [cache, pipx]))
 
-    def test_an_old_python_is_named_with_a_line_that_takes_a_newer_one_and_keeps_the_extra_lab(self) -> None:
-        self.assertIn("[grading,lab]", self.advice("uv", ["CACHEDIR.TAG"], minor=9))
-        for mark, line in {
-            "CACHEDIR.TAG": "uvx --python '>=3.10' --from '/my files/g.whl[lab]' grapevine grade 'my class'",
-            "env/uv-receipt.toml": "uv tool install --python '>=3.10' '/my files/g.whl[lab]'",
-        }.items():
-            self.assertRegex(self.advice("uv", [mark], "refusal()", minor=9), rf"3.10 or later, got Python 3.9;.*\n +{re.escape(line)}$")
-
-    def test_an_old_python_under_pipx_is_named_with_the_option_that_takes_a_newer_one(self) -> None:
-        self.assertIn("with pipx's --python", self.advice("pip", ["CACHEDIR.TAG", "env/pipx_metadata.json"], "refusal()", minor=9))
-
     def test_another_command_is_named_as_the_user_has_to_type_it(self) -> None:
         self.assertEqual("grapevine lab", self.advice("pip", [], "own_command('lab')"))
         self.assertRegex(self.advice("uv", ["CACHEDIR.TAG"], "own_command('lab')"), r"^uvx .*\[lab]' grapevine lab$")
 
-    def test_every_line_for_uv_in_the_manual_asks_for_a_python_that_can_fetch_a_jdk(self) -> None:
-        (oldest,) = re.findall(r"py-rattler.*python_version >= '(.*?)'", (ROOT / "pyproject.toml").read_text("utf-8"))
+    def test_every_line_for_uv_in_the_manual_asks_for_a_python_that_is_new_enough(self) -> None:
+        (oldest,) = re.findall(r'requires-python = ">=(.*?)"', (ROOT / "pyproject.toml").read_text("utf-8"))
         text = "".join(page.read_text("utf-8") for page in (ROOT / "README.md", *ROOT.glob("docs/**/*.md")))
         lines = re.findall(r"(?:uvx|uv tool install) [^`\n]*\.whl", text)
         self.assertEqual({True}, {f'--python ">={oldest}"' in line for line in lines}, lines)
@@ -689,7 +691,7 @@ class InstallAdvice(Case):
     def test_a_permanent_installation_comes_from_the_same_commit(self) -> None:
         origin = {"url": "file:///repo", "vcs_info": {"vcs": "git", "commit_id": "abc"}}
         advice = self.advice("uv", ["CACHEDIR.TAG"], "install_command(permanent=True)", origin)
-        self.assertEqual("uv tool install --python '>=3.10' 'grapevine-kernel[lab] @ git+file:///repo@abc'", advice)
+        self.assertEqual("uv tool install --python '>=3.15' 'grapevine-kernel[lab] @ git+file:///repo@abc'", advice)
 
     def test_no_other_module_words_its_own_advice(self) -> None:
         command = re.compile(r"\b(pipx?|uv tool) install\b")

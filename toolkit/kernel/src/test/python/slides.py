@@ -1,7 +1,5 @@
 """Exported pages and slides, in a browser without a network. LAB_BROWSER names its program."""
 
-from __future__ import annotations
-
 import base64
 import io
 import os
@@ -11,6 +9,7 @@ import sys
 import tempfile
 import unittest
 from contextlib import redirect_stderr, redirect_stdout
+from itertools import pairwise
 from pathlib import Path
 
 import nbformat
@@ -195,7 +194,7 @@ class Lessons(unittest.TestCase):
     def test_a_question_appears_before_its_result(self) -> None:
         for lesson in LESSONS:
             cells = nbformat.read(lesson, 4).cells
-            for question, result in zip(cells, cells[1:]):
+            for question, result in pairwise(cells):
                 if "**Before you run" in question.source:
                     self.assertIn(slide_type(result), ("slide", "fragment"), (lesson.name, question.source))
 

@@ -2,7 +2,7 @@
 
 import copy
 import json
-from typing import NamedTuple, Optional
+from typing import NamedTuple
 
 from nbformat.v4 import new_code_cell, new_output
 
@@ -71,7 +71,7 @@ class Submission:
 
 class Student(NamedTuple):
     file: object  # its str is the file's text
-    points: Optional[tuple]  # for TESTS; None if unreadable
+    points: tuple | None  # for TESTS; None if unreadable
     note: str = ""  # a part of the notes; empty if there are none
     by_hand: float = 4
     feedback: str = ""  # a part of what the tests print

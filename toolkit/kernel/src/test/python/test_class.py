@@ -780,7 +780,7 @@ class StoredGroupsAndFolders(Course):
         sheet.write_bytes(sheet.read_bytes().replace(b"5.00", b"4.00"))
         self.assertRegex(self.grade(arguments=["download.zip", ASSIGNMENT, "--worksheet", sheet.name]), "another mark already.*: Ada A")
         self.assertEqual({2: 5}, Moodle.imported_marks("download-graded/upload/marks.csv"))
-        self.assertEqual({"8": "", "3": "excused"}, dict(zip(self.column("id"), self.column("remark"))))
+        self.assertEqual({"8": "", "3": "excused"}, dict(zip(self.column("id"), self.column("remark"), strict=True)))
         self.assertEqual([], self.executed)
 
     def test_the_results_of_a_plain_folder_with_a_withheld_file_are_reused(self):
@@ -953,7 +953,7 @@ class Worksheets(Course):
         rows[1][3], rows[1][7:] = "4,00", ("Dienstag, 3. November 2026, 14:05", "Seite 12")
         self.enter(0, plot="1")
         self.assertRegex(self.fill(rows), "warning: the worksheet is not in English.*Allow updating records")
-        self.assertEqual(dict(zip(header[:-1], rows[1]), Bewertung="5,00"), read_table(self.MARKS)[0])
+        self.assertEqual(dict(zip(header[:-1], rows[1], strict=False), Bewertung="5,00"), read_table(self.MARKS)[0])
 
     def test_canvass_column_is_never_guessed(self):
         self.hand_in(RIGHT, RIGHT, platform=Canvas)

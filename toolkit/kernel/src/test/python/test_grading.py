@@ -189,7 +189,7 @@ class GradeFolderTest(unittest.TestCase):
         }
         self.write("a.ipynb", graded("q0", "1.5"), *(graded(f"q{i}", code) for i, code in enumerate(points)))
         (grade,) = grade_folder(self.folder)
-        self.assertEqual(points, dict(zip(points, grade.tests.values())))
+        self.assertEqual(points, dict(zip(points, grade.tests.values(), strict=False)))
         self.assertEqual((26, ["exception: q9", "exception: q11"]), (grade.of, [note.split(" (")[0] for note in grade.notes]))
 
     @without_the_solutions_run
@@ -231,7 +231,7 @@ class GradeFolderTest(unittest.TestCase):
         self.write("a.ipynb", labelled("setup", f"// read\n{helpers}"), labelled("answer", noisy))
         answer = labelled("answer", "int noisy() { return 3; }", solution=True)
         (grade,) = grade_folder(self.folder, self.write("assignment.ipynb", setup, answer, *tests))
-        self.assertEqual(points, dict(zip(points, grade.tests.values())))
+        self.assertEqual(points, dict(zip(points, grade.tests.values(), strict=False)))
         returned = {grade_id(cell): str(cell.outputs) for cell in nbformat.read(self.folder / "graded/a.ipynb", 4).cells}
         self.assertIn("line 1. Not yet: 2 is expected, and yours is 1.", returned["q0"])
         self.assertEqual(1, returned["q13"].count("Not yet"))
@@ -324,7 +324,7 @@ class GradeFolderTest(unittest.TestCase):
         returned = nbformat.read(self.folder / "graded/a.ipynb", 4)
         self.assertNotIn("secret", str(returned))
         shown = [[o.get("text") or "".join(o.get("traceback") or o.data.values()) for o in cell.outputs] for cell in returned.cells[1:]]
-        self.assertEqual(list(verdicts.values()), list(zip(grade.tests.values(), shown)))
+        self.assertEqual(list(verdicts.values()), list(zip(grade.tests.values(), shown, strict=True)))
 
     @without_the_solutions_run
     def test_the_notes_name_the_cause_of_lost_points_and_not_its_effects(self):
@@ -368,7 +368,7 @@ class GradeFolderTest(unittest.TestCase):
         (grade,) = grade_folder(self.folder, self.write("assignment.ipynb", *given, solution, *tests))
         returned = nbformat.read(self.folder / "graded/a.ipynb", 4)
         cells = {grade_id(cell): cell for cell in returned.cells}
-        for code, test in zip(points, tests):
+        for code, test in zip(points, tests, strict=True):
             with self.subTest(code):
                 self.assertEqual(points[code], grade.tests[grade_id(test)])
         with self.subTest("notes"):

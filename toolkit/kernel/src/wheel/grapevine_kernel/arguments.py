@@ -1,7 +1,5 @@
 """Reads command lines."""
 
-from __future__ import annotations
-
 import argparse
 import re
 from typing import NoReturn

@@ -1,7 +1,5 @@
 """The command grapevine. ./lab calls the same code for run, export, figures, verify, exec, grade, job, peer and doctor."""
 
-from __future__ import annotations
-
 import importlib.util
 import io
 import os
@@ -19,6 +17,19 @@ from .arguments import Parser
 from .install_advice import needs_extra, own_command
 from .process import replace_process
 from .torch_variable import drop_other_version
+
+# exec, job and peer work without Jupyter, and only grade needs nbgrader.
+lazy import nbformat
+lazy from jupyter_client.kernelspec import find_kernel_specs
+
+lazy from . import notebook_items, paper_scale, student_copy, verification
+lazy from .doctor.report import report
+lazy from .export.page import write_page
+lazy from .export.slides import write_slides
+lazy from .gpu import main as fetch_libraries
+lazy from .grading.__main__ import main as grade_folder
+lazy from .grading.preprocessors import ENVIRONMENT
+lazy from .runner import UNREADABLE, Runner, find_notebooks
 
 USAGE = """\
 usage: grapevine COMMAND [OPTION ...]
@@ -89,8 +100,6 @@ def doctor(installation: Installation, arguments: Sequence[str]) -> int:
     about = "Tries this installation, and prints what a bug report needs. It downloads nothing."
     Parser(f"{installation.program} doctor", about).parse_args(arguments)
 
-    from .doctor.report import report
-
     return int(not report(installation.java, installation.line(installation.setup), installation.line("install")))
 
 
@@ -120,11 +129,6 @@ def run(installation: Installation, arguments: Sequence[str]) -> int:
         parser.error(f"--seeds needs a number >= 1, got {options.seeds}")
     if options.item is not None and options.in_place:
         parser.error("--in-place needs all cells, got --item; leave out one of them")
-
-    from jupyter_client.kernelspec import find_kernel_specs  # exec and job work without Jupyter
-
-    from . import notebook_items, paper_scale
-    from .runner import Runner, find_notebooks
 
     try:
         notebooks = find_notebooks(options.paths or ["quickstart.ipynb"], installation.notebooks, options.output)
@@ -159,12 +163,6 @@ def export(installation: Installation, arguments: Sequence[str]) -> int:
     parser.add_argument("--output", type=Path, default=default, metavar="FOLDER", help="default: %(default)s")
     options = parser.parse_intermixed_args(arguments)
 
-    import nbformat
-
-    from .export.page import write_page
-    from .export.slides import write_slides
-    from .runner import UNREADABLE, find_notebooks
-
     try:
         paths = find_notebooks(options.paths, installation.notebooks, installation.output)
     except FileNotFoundError as error:
@@ -191,8 +189,6 @@ def figures(installation: Installation, arguments: Sequence[str]) -> int:
     default = installation.output.parent / "figures"
     parser.add_argument("--output", type=Path, default=default, metavar="FOLDER", help="default: %(default)s")
     options = parser.parse_intermixed_args(arguments)
-
-    from .runner import Runner, find_notebooks
 
     try:
         notebooks = find_notebooks(options.paths or ["papers"], installation.notebooks, installation.output)
@@ -226,8 +222,6 @@ def verify(installation: Installation, arguments: Sequence[str]) -> int:
     if not 0 <= options.seed < 2**31:
         parser.error(f"--seed needs a number from 0 to {2**31 - 1}, got {options.seed}")
 
-    from . import verification
-
     try:
         subjects = verification.find(options.paths, installation.notebooks, installation.output)
     except FileNotFoundError as error:
@@ -251,8 +245,6 @@ def execute(installation: Installation, arguments: Sequence[str]) -> int:
 
 
 def gpu(installation: Installation, arguments: Sequence[str]) -> int:
-    from .gpu import main as fetch_libraries
-
     return fetch_libraries(f"{installation.program} gpu", arguments)
 
 
@@ -270,9 +262,6 @@ def peer(installation: Installation, arguments: Sequence[str]) -> int:
 def grade(installation: Installation, arguments: Sequence[str]) -> int:
     if not importlib.util.find_spec("nbgrader"):
         sys.exit(needs_extra(f"{installation.program} grade", "nbgrader", "grading"))
-    from .grading.__main__ import main as grade_folder
-    from .grading.preprocessors import ENVIRONMENT
-
     if arguments and not {"-h", "--help"} & set(arguments):
         installation.before_kernels()
     os.environ.update(ENVIRONMENT)
@@ -286,8 +275,6 @@ def copy_notebooks(installation: Installation, arguments: Sequence[str]) -> int:
     parser.add_argument("--assignments", type=Path, metavar="SOURCE", help="with --students: your own docs/homework/source")
     options = parser.parse_args(arguments)
     if options.students:
-        from . import student_copy
-
         try:
             print(student_copy.write(launcher.HERE, options.folder, options.assignments))
         except ValueError as error:

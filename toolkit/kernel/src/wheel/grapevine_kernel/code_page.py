@@ -5,8 +5,6 @@ Short names and links do not help, since Java resolves them before it loads a li
 percent-encoded, and native libraries go into the launch folder. Where all paths fit the code page, nothing changes.
 """
 
-from __future__ import annotations
-
 import hashlib
 import os
 import shutil

@@ -1,7 +1,5 @@
 """Installs a package of conda-forge with what it needs. py-rattler checks each file by the SHA-256 in the channel's index."""
 
-from __future__ import annotations
-
 import asyncio
 import atexit
 import os

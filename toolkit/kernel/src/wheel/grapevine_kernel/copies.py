@@ -1,7 +1,5 @@
 """The files that grapevine notebooks copies, with links that work in the copy."""
 
-from __future__ import annotations
-
 import json
 import posixpath
 import re

@@ -1,7 +1,5 @@
 """The native libraries of PyTorch's CUDA builds in the engines' cache, where CudaTorch.java looks for them."""
 
-from __future__ import annotations
-
 import os
 import platform
 import re

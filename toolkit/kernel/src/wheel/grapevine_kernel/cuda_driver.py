@@ -1,7 +1,5 @@
 """Asks NVIDIA's driver about this machine's GPUs, as CudaDriver.java does."""
 
-from __future__ import annotations
-
 import ctypes
 import os
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 Any cell can print such lines. So this is for a user's own notebooks, and the grader must never use it.
 """
 
-from __future__ import annotations
-
 import re
 
 # The lines of DownloadProgress.java, for data sets and models, and of DownloadMonitor.java, for libraries.

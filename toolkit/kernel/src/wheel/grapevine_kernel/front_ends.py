@@ -1,7 +1,5 @@
 """Brings the kernel to a front end: opens JupyterLab, or registers the kernel for all others."""
 
-from __future__ import annotations
-
 import json
 import os
 import shutil

@@ -1,7 +1,5 @@
 """The command gpu: chooses PyTorch's build for this machine's cards, and fetches its libraries."""
 
-from __future__ import annotations
-
 import os
 import platform
 import sys

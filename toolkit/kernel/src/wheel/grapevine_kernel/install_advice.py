@@ -1,7 +1,5 @@
 """Says how to get a missing package, with the tool that installed Grapevine: pip, uv or pipx."""
 
-from __future__ import annotations
-
 import importlib.util
 import json
 import os
@@ -12,10 +10,12 @@ from collections.abc import Sequence
 from importlib import metadata
 from pathlib import Path
 from urllib.parse import urlsplit
+lazy from urllib.request import url2pathname  # slow to import
+
+lazy from packaging.requirements import Requirement  # it comes with nbconvert
 
 NAME = "grapevine-kernel"
-PYTHON = (3, 10)  # the oldest for which the extra lab has all its packages
-UV_PYTHON = ("--python", ">={}.{}".format(*PYTHON))  # otherwise uv takes the first that it finds, such as Apple's 3.9
+UV_PYTHON = ("--python", ">=3.15")  # otherwise uv takes the first that it finds, such as Apple's 3.9
 # The modules of each extra in pyproject.toml, with their packages. The empty name stands for what every installation has.
 EXTRAS = {
     "": {"zmq": "pyzmq"},
@@ -65,21 +65,6 @@ def own_command(*arguments: str) -> str:
     return _line(["grapevine", *arguments])
 
 
-def needs_newer_python(what: str) -> str:
-    """The error for a Python that is older than PYTHON. Only uv fetches another one by itself."""
-    cause = "{} needs Python {}.{} or later, got Python {}.{}".format(what, *PYTHON, *sys.version_info[:2])
-    installed = _installed()
-    if installed is None:
-        return f"{cause}; use a newer one."
-    requirement = _requirement(installed, "lab")
-    if Path(sys.prefix, "uv-receipt.toml").exists():
-        line = _line(["uv", "tool", "install", *UV_PYTHON, requirement])
-    else:
-        line = _run_line(requirement, _arguments(), by_pipx=False)
-    newer = "name a newer one with pipx's --python" if _by_pipx() else "install Grapevine with a newer one"
-    return f"{cause}; {newer}, or let uv find or fetch one:\n    {line}"
-
-
 def _run_line(requirement: str, arguments: Sequence[str], by_pipx: bool) -> str:
     tool = ["pipx", "run", *_same_python(), "--spec"] if by_pipx else ["uvx", *UV_PYTHON, "--from"]
     return _line([*tool, requirement, "grapevine", *arguments])
@@ -104,8 +89,7 @@ def _by_pipx() -> bool:
 
 
 def _has(extra: str) -> bool:
-    modules = ["jupyterlab"] if extra == "lab" and sys.version_info < PYTHON else list(EXTRAS[extra])
-    return all(map(importlib.util.find_spec, modules))
+    return all(map(importlib.util.find_spec, EXTRAS[extra]))
 
 
 def _installed() -> metadata.Distribution | None:
@@ -117,8 +101,6 @@ def _packages(installed: metadata.Distribution | None, extra: str) -> list[str]:
     """The extra's own requirements. Installing these needs neither the wheel nor another build."""
     if installed is None:
         return list(EXTRAS[extra].values())
-    from packaging.requirements import Requirement  # it comes with nbconvert
-
     declared = map(Requirement, installed.requires or [])
     wanted = [f"{one.name}{one.specifier}" for one in declared if one.marker and one.marker.evaluate({"extra": extra})]
     return wanted or list(EXTRAS[extra].values())
@@ -126,8 +108,6 @@ def _packages(installed: metadata.Distribution | None, extra: str) -> list[str]:
 
 def _requirement(installed: metadata.Distribution, extra: str) -> str:
     """Grapevine with its extras, from the file or the repository that it came from."""
-    from urllib.request import url2pathname  # slow to import
-
     kept = [name for name in EXTRAS if name and (name == extra or _has(name))]
     extras = f"[{','.join(kept)}]" if kept else ""
     origin = json.loads(installed.read_text("direct_url.json") or "{}")

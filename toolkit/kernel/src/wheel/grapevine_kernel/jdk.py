@@ -1,7 +1,5 @@
 """Finds or fetches the JDK, or says how to get one."""
 
-from __future__ import annotations
-
 import os
 import platform
 import re
@@ -13,7 +11,7 @@ from typing import NamedTuple
 from . import jdk_cache
 from .code_page import usable_java
 
-OLDEST = 17
+OLDEST = 25
 
 
 class Jdk(NamedTuple):
@@ -88,11 +86,16 @@ def _ask(java: str) -> Jdk | None:
 
 def _install_command() -> str:
     if platform.system() == "Windows":
-        return "winget install --architecture x64 EclipseAdoptium.Temurin.21.JDK"  # also on ARM, for which there is no engine
+        return "winget install --architecture x64 EclipseAdoptium.Temurin.25.JDK"  # also on ARM, for which there is no engine
     if platform.system() == "Darwin":
-        return "brew install --cask temurin@21"
-    if shutil.which("apt-get"):
-        return "sudo apt-get install default-jdk"
+        return "brew install --cask temurin@25"
+    if _apt_offers(package := "openjdk-25-jdk"):
+        return f"sudo apt-get install {package}"
     if shutil.which("dnf"):
-        return "sudo dnf install java-21-openjdk-devel"
-    return "conda install -c conda-forge openjdk"
+        return "sudo dnf install java-25-openjdk-devel"
+    return "conda install -c conda-forge openjdk=25"
+
+
+def _apt_offers(package: str) -> bool:
+    apt = shutil.which("apt-cache")
+    return apt is not None and b"Package: " in subprocess.run([apt, "show", package], capture_output=True).stdout

@@ -1,7 +1,5 @@
 """The JDK in the user's cache, for a machine that has none. ./lab runs this module, which prints that JDK's folder."""
 
-from __future__ import annotations
-
 import importlib.util
 import os
 import platform
@@ -11,10 +9,10 @@ import sys
 from pathlib import Path
 
 from .doctor.redaction import redacted
-from .install_advice import PYTHON, install_command, needs_newer_python
+from .install_advice import install_command
 from .launch_folder import copy_missing
 
-VERSION = "21.0.10"
+VERSION = "25.0.2"
 PACKAGES = {"rattler": "py-rattler", "filelock": "filelock"}  # by their modules; the extra lab has them
 AUTHORITIES = ("/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem")
 
@@ -23,29 +21,29 @@ class Unavailable(Exception):
     """Its text is a sentence that says why."""
 
 
-def folder(version: str = VERSION) -> Path:
+def folder() -> Path:
     cache = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache").absolute()
-    return cache / "grapevine/jdk" / f"{version}-{_platform()}"
+    return cache / "grapevine/jdk" / f"{VERSION}-{_platform()}"
 
 
-def is_fetched(version: str = VERSION) -> bool:
-    return (folder(version) / "complete").exists()
+def is_fetched() -> bool:
+    return (folder() / "complete").exists()
 
 
-def home(version: str = VERSION) -> Path:
+def home() -> Path:
     """The folder for JAVA_HOME. The first call fetches the JDK."""
-    if not is_fetched(version):
+    if not is_fetched():
         if (reason := refusal()) is not None:
             raise Unavailable(reason)
         try:
-            _fetch(folder(version), version)
+            _fetch(folder())
         except OSError as error:
             cause = redacted(str(error), os.environ)  # a mirror's address may hold a token
             raise Unavailable(f"The download of a JDK failed: {cause}\nCheck the network and the disk, and try again.") from error
     if platform.system() != "Windows":
-        return folder(version) / "env/lib/jvm"
-    _add_cpp_runtime(folder(version) / "env/Library")
-    return folder(version) / "env/Library/lib/jvm"
+        return folder() / "env/lib/jvm"
+    _add_cpp_runtime(folder() / "env/Library")
+    return folder() / "env/Library/lib/jvm"
 
 
 def _add_cpp_runtime(library: Path) -> None:
@@ -70,8 +68,6 @@ def _platform() -> str:
 
 def refusal() -> str | None:
     """Why no JDK can be fetched, as the text of Unavailable; or None."""
-    if sys.version_info < PYTHON:
-        return needs_newer_python("The download of a JDK")
     if os.environ.get("GRAPEVINE_OFFLINE", "").lower() in ("1", "true"):
         return "No JDK is fetched while GRAPEVINE_OFFLINE is set."
     if not all(map(importlib.util.find_spec, PACKAGES)):
@@ -79,7 +75,7 @@ def refusal() -> str | None:
     return None
 
 
-def _fetch(folder: Path, version: str) -> None:
+def _fetch(folder: Path) -> None:
     """The packages hold their own path, so they cannot be renamed into place. A last file marks them as complete instead."""
     from filelock import FileLock, Timeout
 
@@ -95,10 +91,10 @@ def _fetch(folder: Path, version: str) -> None:
     try:
         if (folder / "complete").exists():
             return
-        print(f"no usable JDK is installed; fetching OpenJDK {version} from conda-forge into {folder}", file=sys.stderr, flush=True)
+        print(f"no usable JDK is installed; fetching OpenJDK {VERSION} from conda-forge into {folder}", file=sys.stderr, flush=True)
         if (folder / "env").exists():
             shutil.rmtree(folder / "env")
-        install("openjdk", version, _platform(), folder / "env", folder / "downloads")
+        install("openjdk", VERSION, _platform(), folder / "env", folder / "downloads")
         if sys.platform == "linux":
             _trust_system(folder / "env/lib/jvm")
         (folder / "complete").touch()
@@ -119,7 +115,7 @@ def _trust_system(jdk: Path) -> None:
 
 if __name__ == "__main__":
     try:
-        print(home(*sys.argv[1:]))
+        print(home())
     except KeyboardInterrupt:
         sys.exit(130)
     except Unavailable as reason:

@@ -4,8 +4,6 @@ It is ProgramData\\grapevine-NUMBER. Every user may create folders there, and Ja
 only if it holds a proof that is derived from a key in the user's own folder.
 """
 
-from __future__ import annotations
-
 import hashlib
 import os
 import secrets

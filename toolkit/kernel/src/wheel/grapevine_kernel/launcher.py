@@ -1,7 +1,5 @@
 """The Java command of a toolkit that pip installed."""
 
-from __future__ import annotations
-
 import os
 import platform
 import subprocess

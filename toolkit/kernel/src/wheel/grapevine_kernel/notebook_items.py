@@ -1,9 +1,8 @@
 """Finds the code that one figure or table of a notebook needs, for run --item."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
+from itertools import pairwise
 
 from nbformat import NotebookNode
 
@@ -64,7 +63,7 @@ def _statements(source: str) -> list[str]:
         ends = line[0].rstrip().endswith((";", "}")) or line[0].startswith("%")
         if depth == 0 and ends and not GOES_ON.match(code, line.end()):
             cuts.append(line.end())
-    return [source[start:end] for start, end in zip(cuts, [*cuts[1:], len(source)])]
+    return [source[start:end] for start, end in pairwise([*cuts, len(source)])]
 
 
 def _code(source: str) -> str:

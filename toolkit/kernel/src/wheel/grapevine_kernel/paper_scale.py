@@ -1,7 +1,5 @@
 """Runs notebooks at the scale paper: first an estimate of their runs and time, and on request only one figure or table."""
 
-from __future__ import annotations
-
 import json
 import os
 import tempfile

@@ -1,7 +1,5 @@
 """Writes Papermill's parameters as Java. Papermill has no entry point for translators, so it loads this module as an engine."""
 
-from __future__ import annotations
-
 import re
 from typing import Any, ClassVar
 
@@ -62,7 +60,7 @@ class JavaTranslator(Translator):
         if isinstance(value, list):
             return f"java.util.List.of({', '.join(cls._elements(value, number))})"
         if isinstance(value, dict):
-            entries = map("java.util.Map.entry({}, {})".format, cls._elements(list(value), ""), cls._elements([*value.values()], number))
+            entries = map("java.util.Map.entry({}, {})".format, cls._elements(list(value), ""), cls._elements([*value.values()], number), strict=True)
             return f"java.util.Map.ofEntries({', '.join(entries)})"
         if number in ("float", "double") and (type(value) in (int, float) or EXPONENT.fullmatch(str(value))):
             text = cls.translate_float(float(value))

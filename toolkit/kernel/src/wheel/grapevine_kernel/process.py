@@ -1,7 +1,5 @@
 """Hands this process over to Java."""
 
-from __future__ import annotations
-
 import os
 import signal
 import subprocess

@@ -1,7 +1,5 @@
 """Runs notebooks, and writes them with their outputs and as pages."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import re

@@ -1,7 +1,5 @@
 """What jupyter nbconvert --to script uses for Java. A comment marks each cell, so that grapevine exec knows where it ends."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The folder that grapevine notebooks --students writes: the course and the manual, without solutions."""
 
-from __future__ import annotations
-
 import importlib.util
 import os
 import re
@@ -91,7 +89,7 @@ def _released(path: Path) -> bytes:
 
     cells = notebooks.read_assignment(path)
     released = notebooks.new_notebook(cells)
-    for original, cell in zip(cells, released.cells):
+    for original, cell in zip(cells, released.cells, strict=True):
         try:
             cell.update(id=original.id or cell.id, source=notebooks.without_hidden_tests(cell))
         except RuntimeError as error:

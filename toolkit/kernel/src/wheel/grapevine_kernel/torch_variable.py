@@ -1,7 +1,5 @@
 """Keeps a PyTorch of another version from Java. DJL loads whatever the variable names, and Java cannot unset it."""
 
-from __future__ import annotations
-
 import os
 import re
 import sys

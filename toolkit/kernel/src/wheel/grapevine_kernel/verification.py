@@ -1,7 +1,5 @@
 """The command verify: runs each notebook on its saved results, and lets the toolkit recompute a sample of them."""
 
-from __future__ import annotations
-
 import json
 import re
 import tempfile

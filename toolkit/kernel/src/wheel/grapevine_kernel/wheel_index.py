@@ -1,7 +1,5 @@
 """Finds and downloads wheels in a simple package index (PEP 503). It needs no pip, which uvx and pipx do not bring."""
 
-from __future__ import annotations
-
 import hashlib
 import re
 import sys

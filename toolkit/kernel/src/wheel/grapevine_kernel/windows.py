@@ -1,7 +1,5 @@
 """The calls of Windows that Python's library lacks. Each raises OSError if Windows refuses."""
 
-from __future__ import annotations
-
 import ctypes
 import sys
 from ctypes import POINTER, byref, c_size_t, c_void_p, sizeof

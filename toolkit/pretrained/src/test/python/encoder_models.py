@@ -9,7 +9,8 @@ import shutil
 import string
 import sys
 from pathlib import Path
-from typing import Any, Callable
+from typing import Any
+from collections.abc import Callable
 
 import timm
 import torch

@@ -23,8 +23,7 @@ def move_to_shared_store(blob: Path) -> None:
 def main(model: str) -> None:
     hf_hub_download(model, "config.json")
     tensors = Path(hf_hub_download(model, "model.safetensors"))
-    if sys.version_info >= (3, 10):  # the last client for Python 3.9 has no shared store
-        move_to_shared_store(tensors.resolve())
+    move_to_shared_store(tensors.resolve())
     cache = scan_cache_dir()
     assert not cache.warnings, cache.warnings
     assert [repository.repo_id for repository in cache.repos] == [model]

@@ -81,11 +81,11 @@ def fed_ex(model: Any, texts: list[Any]) -> list[float]:
         for text in texts:
             torch.nn.utils.vector_to_parameters(start.clone(), weights)
             for _ in range(2):
-                for weight, gradient in zip(weights, torch.autograd.grad(model(text, labels=text).loss, weights)):
+                for weight, gradient in zip(weights, torch.autograd.grad(model(text, labels=text).loss, weights), strict=True):
                     weight.data -= 0.1 * gradient
             trained.append([(a.detach().clone(), b.detach().clone()) for a, b in pairs])
-        for layer, (a, b), own in zip(layers, pairs, zip(*trained)):
-            a.data, b.data = (torch.stack(matrices).mean(0) for matrices in zip(*own))
+        for layer, (a, b), own in zip(layers, pairs, zip(*trained, strict=True), strict=True):
+            a.data, b.data = (torch.stack(matrices).mean(0) for matrices in zip(*own, strict=True))
             residual = layer.scaling["default"] * (torch.stack([y @ x for x, y in own]).mean(0) - b.data @ a.data)
             layer.base_layer.weight.data += residual.T if layer.fan_in_fan_out else residual
         losses.append(sum(model(text, labels=text).loss.item() for text in texts) / len(texts))

@@ -1,7 +1,5 @@
 """The result of a check, and how checks call other programs."""
 
-from __future__ import annotations
-
 import subprocess
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Tries the JDK, and then trial.jsh in a process of its own, whose crash is a finding too."""
 
-from __future__ import annotations
-
 import os
 import platform
 import re

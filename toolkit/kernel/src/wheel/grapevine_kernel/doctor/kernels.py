@@ -1,7 +1,5 @@
 """Checks each registration of the kernel that Jupyter finds. None is started, since a start may download."""
 
-from __future__ import annotations
-
 import importlib.util
 import json
 import os

@@ -1,7 +1,5 @@
 """What can be said without Java: the versions, the settings, the graphics cards and the caches."""
 
-from __future__ import annotations
-
 import os
 import platform
 import re
@@ -11,7 +9,7 @@ from collections.abc import Iterator
 from importlib import metadata
 from pathlib import Path
 
-from ..install_advice import NAME, PYTHON, needs_newer_python
+from ..install_advice import NAME
 from .finding import Finding, ask, failed
 from .redaction import JAVA_OPTIONS, setting
 
@@ -29,8 +27,6 @@ def versions() -> Iterator[Finding]:
     yield Finding("", "system", f"{platform.platform()}, {_processor()}")
     packages = [f"{name} {version}" for name in PACKAGES if (version := _version(name))]
     yield Finding("", "Python", f"{platform.python_version()}, {sys.executable}\n{', '.join(packages)}")
-    if sys.version_info < PYTHON:
-        yield Finding("note", "Python", needs_newer_python("The download of a JDK"))
 
 
 def _version(package: str) -> str:

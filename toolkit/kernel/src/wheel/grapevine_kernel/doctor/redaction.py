@@ -1,7 +1,5 @@
 """Keeps secrets out of the report. They are known by their values in the settings, and by their form in any text."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from urllib.parse import quote, unquote

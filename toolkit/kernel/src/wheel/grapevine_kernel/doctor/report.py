@@ -1,7 +1,5 @@
 """Runs the checks, and prints their findings. Nothing else in this package prints, so all text is redacted."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable, Iterator
 

@@ -1,7 +1,5 @@
 """Puts MathJax into a page. The build has packed it into the kernel's jar."""
 
-from __future__ import annotations
-
 import re
 import zipfile
 from functools import cache

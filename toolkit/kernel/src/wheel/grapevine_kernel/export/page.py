@@ -1,7 +1,5 @@
 """A notebook as one long page."""
 
-from __future__ import annotations
-
 import base64
 import html
 import mimetypes

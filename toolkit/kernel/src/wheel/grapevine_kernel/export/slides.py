@@ -1,7 +1,5 @@
 """A notebook as slides. This chooses what they show; slides.js measures it in the browser, and divides it."""
 
-from __future__ import annotations
-
 import copy
 import re
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The command line: python -m grapevine_kernel.grading DOWNLOAD.zip|FOLDER [ASSIGNMENT.ipynb] [OPTION ...]"""
 
-from __future__ import annotations
-
 import sys
 import time
 from collections.abc import Sequence

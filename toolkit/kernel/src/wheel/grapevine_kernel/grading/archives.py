@@ -1,7 +1,5 @@
 """Unpacks zip files within limits. The names in a zip never become paths on the disk: its files get numbers."""
 
-from __future__ import annotations
-
 import re
 import shutil
 import stat

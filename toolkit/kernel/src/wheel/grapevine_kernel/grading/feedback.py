@@ -4,8 +4,6 @@ The zip has a notebook for each student or group whose mark is uploaded or is in
 file only under the exact name of the upload, so a student who handed in a zip gets a zip back.
 """
 
-from __future__ import annotations
-
 import io
 import json
 import re

@@ -8,8 +8,6 @@ files gets them, with a note. If a loose file has replaced a student's own and t
 with its own, and the better run counts.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from pathlib import Path

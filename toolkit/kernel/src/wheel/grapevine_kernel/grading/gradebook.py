@@ -4,8 +4,6 @@ The form gets the students of a zip if the assignment lies in a course folder an
 are like moodle-101. Extra credit from the form is part of the total.
 """
 
-from __future__ import annotations
-
 import re
 import shutil
 from collections import defaultdict
@@ -112,7 +110,7 @@ class Form:
         counted, folder = row.results[0].upload, self._folder(self._course.submitted_directory, student)
         cells = next(cells for upload, cells in row.versions if upload is counted)
         handed_in = nbformat.v4.new_notebook(metadata=row.results[0].notebook.metadata)
-        handed_in.cells = [NotebookNode({**cell, "id": name}) for cell, name in zip(cells, _cell_ids(cells))]
+        handed_in.cells = [NotebookNode({**cell, "id": name}) for cell, name in zip(cells, _cell_ids(cells), strict=True)]
         _replace(folder / self._path.name, notebook_bytes(handed_in))
         for upload in row.student.uploads:
             is_data = not (upload.is_notebook or upload.is_opened) and upload.place.name != "timestamp.txt"

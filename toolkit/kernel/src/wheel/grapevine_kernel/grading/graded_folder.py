@@ -1,7 +1,5 @@
 """The folder of results: what a later call reuses, and the files for the teacher, none of whose changes may be lost."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os

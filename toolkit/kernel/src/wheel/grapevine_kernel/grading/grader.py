@@ -1,7 +1,5 @@
 """Grades a class: a platform's download, or a folder of notebooks."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
@@ -129,8 +127,8 @@ class _Grader:
         if self._request.force:
             self._folder.forget_results()
         saved = [self._saved_results(row) for row in self.rows]
-        waiting = [len(results) < len(row.versions) for row, results in zip(self.rows, saved)]
-        for row, results, waits in zip(self.rows, saved, waiting):
+        waiting = [len(results) < len(row.versions) for row, results in zip(self.rows, saved, strict=True)]
+        for row, results, waits in zip(self.rows, saved, waiting, strict=True):
             if results and not waits:
                 settle(row, results)
                 self._reused += 1
@@ -139,7 +137,7 @@ class _Grader:
             solution = self._runs.solution(self._request.assignment)
             self._missed = solution.missed
             on_solution(solution)
-        for index, (row, results) in enumerate(zip(self.rows, saved)):
+        for index, (row, results) in enumerate(zip(self.rows, saved, strict=True)):
             if waiting[index]:
                 self._run(row, results)
             self._publish(row)

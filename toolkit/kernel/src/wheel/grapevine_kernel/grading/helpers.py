@@ -5,8 +5,6 @@ Laws or Check. Before a test that prints a ranking, the helpers are always decla
 of their types.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Tells from the names in a download whose each file is. The patterns are those of Moodle's and Canvas's source code."""
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

@@ -5,8 +5,6 @@ It also earns 0 if its last line leaves out a failed check with points, so that 
 number as the last line gives that many points, from 0 up to the cell's, and any other test earns all.
 """
 
-from __future__ import annotations
-
 import math
 import re
 from typing import Any

@@ -6,8 +6,6 @@ typed into a question stays, as an added cell. Stored outputs are discarded. An 
 empty or unchanged, or if only its comments or its placeholder were edited.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from dataclasses import dataclass, field
@@ -86,7 +84,7 @@ def _mark_unanswered_tests(cells: list[NotebookNode], written: list[bool]) -> No
     """An exercise is one or more answers in code, and the tests that follow them before the next such answer."""
     answers: list[bool] = []  # since the last test: whether each is filled in
     has_code = incomplete = unanswered = False
-    for cell, is_own in zip(cells, written):
+    for cell, is_own in zip(cells, written, strict=True):
         if is_test(cell):
             if answers:
                 incomplete = unanswered = not all(answers)

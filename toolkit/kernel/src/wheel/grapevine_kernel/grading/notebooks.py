@@ -1,7 +1,5 @@
 """Reads submissions and assignments, and tells their cells apart."""
 
-from __future__ import annotations
-
 import json
 import math
 import re
@@ -130,7 +128,7 @@ def check_points(cells: list[NotebookNode]) -> None:
     """Raises InputError unless every graded cell has its points and a name of its own."""
     graded = [cell for cell in cells if is_test(cell) or is_manual(cell)]
     names = [grade_id(cell) for cell in graded]
-    for name, cell in zip(names, graded):
+    for name, cell in zip(names, graded, strict=True):
         if not name or names.count(name) > 1:
             raise InputError(f"{names.count(name)} graded cells have the grade_id {name!r}")
         try:

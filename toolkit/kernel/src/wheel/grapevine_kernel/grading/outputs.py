@@ -1,7 +1,5 @@
 """Shortens or removes what a cell printed, without losing the verdicts of Check and Laws among a student's debugging output."""
 
-from __future__ import annotations
-
 import re
 from itertools import groupby
 from typing import Any

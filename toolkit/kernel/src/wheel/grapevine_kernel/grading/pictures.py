@@ -4,8 +4,6 @@ Charts are drawn anew as still pictures, except in tests and locked cells. A pic
 text stays, and so does a file that the text refers to, if it lies in or below the notebook's folder.
 """
 
-from __future__ import annotations
-
 import base64
 import re
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Decides which files of a plain folder a notebook gets, since no platform says whose they are."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from nbformat import NotebookNode

@@ -4,8 +4,6 @@ The last column of a row, its revision, says what the row held when it was writt
 even if rows were sorted, names were garbled, or the table stayed open in a spreadsheet while the class was graded again.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import asdict
@@ -139,7 +137,7 @@ class PointsTable:
     def _content(self, rows: list[Row]) -> bytes:
         added = list(dict.fromkeys(column for texts in self._texts.values() for column in texts))
         table: list[list[object]] = []
-        for row, shown in zip(rows, table_rows([row.grade for row in rows], self._tests)):
+        for row, shown in zip(rows, table_rows([row.grade for row in rows], self._tests), strict=True):
             key, grade, bases = row.student.key, row.grade, self._bases.get(row.student.key, {})
             texts = {column: self._texts.get(key, {}).get(column, "") for column in added if column not in shown}
             cells = {title(cell): [cell, most, self._mark(key, cell), bases.get(cell)] for cell, most in grade.most.items()}
@@ -164,7 +162,7 @@ class PointsTable:
             raise InputError(f"{path} has two columns named '{max(header, key=header.count)}'; rename one")
         seen: dict[tuple[str, str], Change] = {}
         for line, row in lines[start + 1 :]:
-            cells = dict(zip(header, row))
+            cells = dict(zip(header, row, strict=False))
             record = self._revisions.get(cells.pop("revision").strip())
             self._has_foreign_text |= record is None
             for change in self._row_changes(cells, record, f"{path}, row {line}") if record else []:

@@ -1,7 +1,5 @@
 """Steps for nbgrader's pipelines. The grade command uses the same code, so that both give the same points."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 from typing import Any, ClassVar

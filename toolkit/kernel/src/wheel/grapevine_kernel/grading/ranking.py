@@ -5,8 +5,6 @@ or if the teacher's mark for it is 0. Of several versions, the one that counts f
 commands write no ranking.
 """
 
-from __future__ import annotations
-
 import json
 import math
 

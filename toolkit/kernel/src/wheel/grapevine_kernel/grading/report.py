@@ -1,7 +1,5 @@
 """Grades as lines for the terminal and as rows of points.csv."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 # The columns that are not a cell's. The first five have their places for good.

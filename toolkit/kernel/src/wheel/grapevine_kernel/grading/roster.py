@@ -5,8 +5,6 @@ A group has one row in points.csv, and its mark goes to all whom the worksheet's
 members get rows of their own.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections import Counter

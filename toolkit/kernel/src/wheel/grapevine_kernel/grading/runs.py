@@ -1,7 +1,5 @@
 """Runs notebooks with the assignment's tests. Each result is saved at once, and reused while nothing has changed."""
 
-from __future__ import annotations
-
 from dataclasses import asdict
 from functools import cached_property
 from pathlib import Path

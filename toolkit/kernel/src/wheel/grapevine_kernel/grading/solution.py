@@ -1,7 +1,5 @@
 """The teacher's own solution as a submission: a test that rejects it will reject right answers, too."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """Reads and writes CSV files that pass through a spreadsheet."""
 
-from __future__ import annotations
-
 import codecs
 import csv
 import io

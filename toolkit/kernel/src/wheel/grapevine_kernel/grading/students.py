@@ -8,8 +8,6 @@ A class may unpack to 50,000 files and 5,000 MB, a student to 2,000 files and 25
 What lies past a limit is named and stays packed, as do links, files with a password, and other methods than Deflate.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """The files that go back to Moodle or Canvas: the marks that are new, and the feedback for complete marks."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator
 from enum import Enum

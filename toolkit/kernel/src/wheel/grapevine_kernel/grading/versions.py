@@ -1,7 +1,5 @@
 """Decides which of a student's notebooks are run and which one counts, and names every other file."""
 
-from __future__ import annotations
-
 import os
 from dataclasses import dataclass, field
 from functools import cached_property
@@ -77,7 +75,7 @@ def _leave_versions(row: Row, assignment: list[NotebookNode]) -> None:
     kept: dict[str, tuple[Upload, list[NotebookNode]]] = {}
     left_out: dict[str, list[str]] = {"other notebooks": [], "copies": [], f"not run, past {MOST_VERSIONS} versions": []}
     other, copies, surplus = left_out.values()
-    for (upload, cells), count in sorted(zip(row.versions, shared), key=lambda pair: -_length(pair[0][1])):
+    for (upload, cells), count in sorted(zip(row.versions, shared, strict=True), key=lambda pair: -_length(pair[0][1])):
         if 2 * count < max(shared):
             other.append(upload.label)
         elif work_digest(cells) in kept:

@@ -5,8 +5,6 @@ maximum, so extra credit ends there. Canvas's other assignments and Moodle's com
 cannot bring old ones back. Canvas's export does not say which marks a closed grading period has locked.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, field
 from decimal import ROUND_HALF_UP, Decimal
@@ -131,7 +129,7 @@ def _moodle(path: Path, rows: list[list[str]], column: str | None) -> Worksheet:
     sheet = Worksheet(MOODLE, header, index, students[0][index + 1], _without_comments(header, students, index))
     has_names = header[1] == "Full name" if header[0] == "Identifier" else index > 2  # anonymous submissions have none
     for row in students:
-        name, notes = row[1].strip() if has_names else "", _moodle_notes(dict(zip(header, row)))
+        name, notes = row[1].strip() if has_names else "", _moodle_notes(dict(zip(header, row, strict=False)))
         sheet.add_student(Participant(PARTICIPANT.sub(r"\1", row[0]), name, row, notes), path)
     return sheet
 

@@ -1,7 +1,5 @@
 """The folder in which a notebook runs: copies of the teacher's files and the student's, so that it changes neither."""
 
-from __future__ import annotations
-
 import errno
 import os
 import shutil

@@ -80,7 +80,7 @@ def students():
 def grade_groups(*shown):
     """With these marks on the platform."""
     header = ["Identifier", "Full name", "Status", "Group", "Grade", "Maximum grade", "Last modified (grade)"]
-    members = enumerate(zip(ANSWERS, ["Blue", "Blue", "Red"], shown), 1)
+    members = enumerate(zip(ANSWERS, ["Blue", "Blue", "Red"], shown, strict=False), 1)
     write_table(course / "worksheet.csv", [header, *([f"Participant {n}", name, "", group, mark, "6.00", "-"] for n, (name, group, mark) in members)])
     grade()
 

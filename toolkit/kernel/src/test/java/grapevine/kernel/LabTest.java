@@ -37,7 +37,7 @@ class LabTest {
     /** Without one, {@code lab} would install it. */
     @BeforeAll
     static void needsPython() throws InterruptedException {
-        assumeTrue(FrontEnd.has("python3", "graphlib"), "it needs python3 of version 3.9 or later");
+        assumeTrue(FrontEnd.has("python3", "profiling"), "it needs python3 of version 3.15 or later");
     }
 
     @BeforeEach
@@ -86,7 +86,7 @@ class LabTest {
     @Test
     @Tag("slow")
     void aStalledDownloadEndsTheBuildAndFreesTheLock() throws Exception {
-        program("mvn", "echo 'Downloading from test: file:/a.pom'; exec sleep 600");
+        program("mvn", "[ \"$*\" != '-B -v' ] || exit; echo 'Downloading from test: file:/a.pom'; exec sleep 600");
         String said = String.join("\n", lab());
         assertTrue(said.matches("(?s).*fetching a.pom.*got nothing for 1 s while fetching file:/a.pom.*"), said);
         assertFalse(Files.exists(folder.resolve("build/lock.pid")));
