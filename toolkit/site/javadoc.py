@@ -11,9 +11,6 @@ FOLDER = "javadoc"
 
 def copy(javadoc: Path, site: Path) -> None:
     shutil.copytree(javadoc, site / FOLDER)
-    fonts = site / FOLDER / "resources/fonts/dejavu.css"  # JDK 17 imports it, and does not write it
-    fonts.parent.mkdir(parents=True, exist_ok=True)
-    fonts.touch()
 
 
 def package_table(javadoc: Path) -> str:

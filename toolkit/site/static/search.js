@@ -12,8 +12,7 @@ Search.performTermsSearch = (terms, excluded) => pagesWithAll(terms, excluded).m
   const hits = [...body.querySelectorAll("section")].map((section, k) => {
     const heading = section.querySelector("h1, h2, h3, h4, h5, h6").textContent;
     const text = [...section.children].filter((part) => part.tagName !== "SECTION").map((part) => part.textContent).join(" ");
-    const label = Object.assign(document.createElement("span"), {textContent: heading}).innerHTML;
-    return [page, k ? `${title} > ${label}` : title, k ? `#${section.id}` : "", null, relevance([...terms], title, heading, text), file];
+    return [page, k ? `${title} > ${heading}` : title, k ? `#${section.id}` : "", null, relevance([...terms], title, heading, text), file];
   });
   return hits.reduce((best, hit) => (hit[4] > best[4] ? hit : best), [page, title, "", null, 0, file]);
 });

@@ -113,13 +113,14 @@ class SiteTest(unittest.TestCase):
         self.assertIn("Who sends to whom.", (self.site / "docs/api.html").read_text("utf-8"))
 
     def test_the_search_leads_to_the_section_that_has_the_words_together(self):
-        self.write("docs/guide.md", GUIDE + "## Restarts\nResume a run after a crash.\n")
+        self.write("docs/guide.md", GUIDE + "## Restarts & `List<Run>`\nResume a run after a crash.\n")
         self.write("README.md", "# Front\nA crash is rare.\n## Holidays\nWe resume in May.")
         done = self.build()
         self.assertEqual(0, done.returncode, done.stderr)
         with offline_browser(self, self.site) as page:
             page.goto((self.site / "search.html").as_uri() + "?q=resume+crash")
-            page.get_by_text("found 2 page(s)").wait_for()
+            page.get_by_text("found 2 pages").wait_for()
+            self.assertIn("> Restarts & List<Run>", page.locator("#search-results li a").first.inner_text())
             follow(page.locator("#search-results li a").first)
             self.assertIn("Resume a run after a crash.", page.locator("section:target").inner_text())
 
