@@ -101,7 +101,7 @@ class Commands(LabCase):
 
     def test_doctor_tries_the_build_and_the_installed_kernel(self):
         self.lab("install")
-        self.assertRegex(self.lab("doctor"), r"(?s)\nok +engine +PyTorch 2.*\nok +kernel [^\n]*my notebooks.*java.args.*Nothing failed")
+        self.assertRegex(self.lab("doctor"), r"(?s)\nok +engine +PyTorch 2.*\nok +kernel [^\n]*my notebooks.*java-25.args.*Nothing failed")
         self.environment["JAVA_HOME"] = str(self.folder)
         self.assertRegex(self.lab("doctor", status=1), r"(?s)FAILED Java .*correct or unset it.*\nok +cache")
 
@@ -237,11 +237,11 @@ class Commands(LabCase):
 
     def test_run_sets_no_time_limit_at_the_scale_paper_unless_one_is_given(self):
         with mock.patch.object(sys, "path", [str(ROOT / "toolkit/kernel/src/wheel"), *sys.path]):
-            from grapevine_kernel import cli, runner
+            from grapevine_kernel import cli
         installation = cli.Installation("lab", list, self.folder, self.folder / "out")
         limits = {"--scale notebook": 1800, "--scale paper": 0, "--scale paper --timeout 5": 5, "--timeout 0": 0}
         for options, seconds in limits.items():
-            with mock.patch.object(runner, "Runner") as made, mock.patch.dict(os.environ):
+            with mock.patch.object(cli, "Runner") as made, mock.patch.dict(os.environ):
                 cli.run(installation, [*options.split(), str(self.folder / self.notebook("a.ipynb", "1"))])
             self.assertEqual(seconds, made.call_args.args[3], options)
 
