@@ -20,7 +20,7 @@ class LintersTest(ProjectTest):
 
     def test_null_away_reads_the_packages_that_promise_no_nulls(self):
         self.write("toolkit/core/target/classpath")
-        package = linters.WITHOUT_NULLS
+        package = f"{linters.WITHOUT_NULLS}.state"
         source = f"package {package}; class A {{ String name() {{ return null; }} }}"
         try:
             self.assert_finds("[NullAway]", linters.error_prone, f"toolkit/core/src/main/java/{package.replace('.', '/')}/A.java", source)
