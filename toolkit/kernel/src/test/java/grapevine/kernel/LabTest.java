@@ -270,7 +270,7 @@ class LabTest {
         run("chmod", "-R", "u+w", folder.toString());
         try (Stream<Path> files = Files.walk(home, FileVisitOption.FOLLOW_LINKS)) {
             assertEquals(
-                    Set.of("java.args", "kernel.json", "libtorch.so", "digits"),
+                    Set.of("java.args", "java-25.args", "kernel.json", "libtorch.so", "digits"),
                     files.filter(Files::isRegularFile)
                             .map(file -> file.getFileName().toString())
                             .collect(Collectors.toSet()));
