@@ -11,6 +11,9 @@ FOLDER = "javadoc"
 
 def copy(javadoc: Path, site: Path) -> None:
     shutil.copytree(javadoc, site / FOLDER)
+    fonts = site / FOLDER / "resource-files/fonts/dejavu.css"  # the style sheet imports it, also where Javadoc writes no fonts
+    fonts.parent.mkdir(parents=True, exist_ok=True)
+    fonts.touch()
 
 
 def package_table(javadoc: Path) -> str:
