@@ -55,5 +55,8 @@ jobs:
         with:
           python-version-file: .python-version
       - name: Fetch Maven 3.10
-        run: pip install requests && python toolkit/kernel/src/wheel/maven.py build/maven
-      - run: build/maven/*/bin/mvn --batch-mode --no-transfer-progress verify ${{ matrix.options }}
+        run: |
+          pip install requests
+          python toolkit/kernel/src/wheel/maven.py build/maven
+          echo "$PWD"/build/maven/*/bin >>"$GITHUB_PATH"
+      - run: mvn --batch-mode --no-transfer-progress verify ${{ matrix.options }}
