@@ -29,7 +29,8 @@ def on_arm(folder: Path, code: str, status: int = 0) -> str:
     environment = _environment()
     javac = (BUILD / "javac.txt").read_text("utf-8")
     (folder / "Program.java").write_text(PROGRAM.format(code), "utf-8")
-    call(javac, "--release", "25", "-proc:none", "-cp", BUILD / "wheel/grapevine_kernel/lib/*", "Program.java", folder=folder)
+    options = ["--release", "25", "-proc:none", "-sourcepath", "."]  # or javac compiles the wheel's jars of sources too
+    call(javac, *options, "-cp", BUILD / "wheel/grapevine_kernel/lib/*", "Program.java", folder=folder)
     return call(PYTHON, "-c", LAUNCH, folder=folder, environment=environment, status=status)
 
 
