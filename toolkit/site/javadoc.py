@@ -1,7 +1,5 @@
 """The Javadoc's place in the site."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 
@@ -13,7 +11,7 @@ FOLDER = "javadoc"
 
 def copy(javadoc: Path, site: Path) -> None:
     shutil.copytree(javadoc, site / FOLDER)
-    fonts = site / FOLDER / "resources/fonts/dejavu.css"  # JDK 17 imports it, and does not write it
+    fonts = site / FOLDER / "resource-files/fonts/dejavu.css"  # the style sheet imports it, also where Javadoc writes no fonts
     fonts.parent.mkdir(parents=True, exist_ok=True)
     fonts.touch()
 
@@ -23,7 +21,7 @@ def package_table(javadoc: Path) -> str:
     overview = BeautifulSoup((javadoc / "allpackages-index.html").read_text("utf-8"), "html.parser")
     rows = [
         f'| <a href="../{FOLDER}/{link["href"]}">{link.text}</a> | {escaped(" ".join(summary.text.split()))} |'
-        for link, summary in zip(overview.select(".col-first a"), overview.select(".col-last:not(.table-header)"))
+        for link, summary in zip(overview.select(".col-first a"), overview.select(".col-last:not(.table-header)"), strict=True)
     ]
     start = f'Open <a href="../{FOLDER}/index.html">the Javadoc</a>, or one of its packages:'
     return "\n".join(["# API reference", "", start, "", "| package | what it holds |", "|---|---|", *rows])
