@@ -28,10 +28,15 @@
       <version>5.19.1</version>
     </dependency>
     <dependency>
-      <!-- Asks for the same version of jna as above. -->
       <groupId>com.github.oshi</groupId>
       <artifactId>oshi-core</artifactId>
       <version>7.9.2</version>
+      <exclusions>
+        <exclusion> <!-- the same classes as jna above -->
+          <groupId>net.java.dev.jna</groupId>
+          <artifactId>jna-jpms</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>ai.djl.mxnet</groupId>

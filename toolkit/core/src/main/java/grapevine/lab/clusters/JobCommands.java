@@ -141,6 +141,6 @@ final class JobCommands {
                 "--enable-native-access=ALL-UNNAMED",
                 "-cp",
                 classPath,
-                "grapevine.JobFile");
+                "grapevine.commands.JobCommand");
     }
 }
