@@ -277,11 +277,11 @@ class SecretNoiseTest {
     @Test
     @Tag("slow")
     void theCodeOfACellKeepsItsNoiseUntilItIsEditedAlsoOnACluster() throws IOException {
-        String cell = "record Slow() implements Schedule { public double factor(int t) { return %s; } }";
         List<Experiment> typed = new ArrayList<>();
         try (NotebookCells cells = new NotebookCells()) {
             for (String factor : List.of("0.5", "0.5", "0.6")) {
-                cells.run(cell.formatted(factor));
+                cells.run(
+                        "record Slow() implements Schedule { public double factor(int t) { return " + factor + "; } }");
                 Experiment own = experiment(false).schedule(cells.value(Schedule.class, "new Slow()"));
                 Sweep sweep = Sweep.of(own).seeds(1, 2);
                 assertEquals(losses(sweep), losses(sweep.on(new Workers(work -> work))));

@@ -67,9 +67,9 @@ class StoredCheckpointsTest {
         try (StoredCells cells = new StoredCells(LATEST + "-cell")) {
             for (String name : List.of("checkpoint", "checkpoint-fork", "checkpoint-table", "own-checkpoint")) {
                 Path copy = Files.copy(file(LATEST, name + ".run"), folder.resolve(name + ".run"));
-                String call = "checkpointed.get(\"%s\").apply(java.nio.file.Path.of(java.net.URI.create(\"%s\")))";
-                String said = notes(() -> cells.value(Run.class, call.formatted(name, copy.toUri()))
-                        .close());
+                String call = "checkpointed.get(\"%s\").apply(java.nio.file.Path.of(java.net.URI.create(\"%s\")))"
+                        .formatted(name, copy.toUri());
+                String said = notes(() -> cells.value(Run.class, call).close());
                 assertTrue(said.contains(current ? "goes on from round 6" : "of another version"), said);
             }
         }

@@ -3,6 +3,7 @@ package grapevine.algorithms;
 import grapevine.base.Records;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -54,7 +55,7 @@ public record Dbscan(int minSamples, double radius) implements Clustering {
         List<List<Integer>> clusters = new ArrayList<>();
         for (int k = 0; k < dense.size(); k++) clusters.add(new ArrayList<>());
         for (int i : all) clusters.get(nearest(dense, i, distances[i])).add(i);
-        return clusters;
+        return Collections.unmodifiableList(clusters);
     }
 
     /** The clusters without the noise. A point is the number of its client. */

@@ -56,7 +56,7 @@ public record DistancePrioritiser(int layers, double exploration) {
         for (int third = 0; third < 3; third++) {
             List<Integer> left = new ArrayList<>(nearestFirst.subList(borders[third], borders[third + 1]));
             for (long k = Math.round(shares[third] * layers); k > 0 && !left.isEmpty(); k--)
-                chosen.add(left.remove(random.nextInt(left.size())));
+                chosen.add(left.remove(/* index */ random.nextInt(left.size())));
         }
         return chosen.build().sorted().toArray();
     }

@@ -79,6 +79,7 @@ public record FedAvg(double learningRate, OuterOptimizer outer)
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public State step(State state, Round round) {
         Local local = round.local();
         NDArray X = state.models(), S = round.messages().staleModels(X);

@@ -83,7 +83,8 @@ public record Csv(
         Records.require(file != null, "Csv(file, label) needs a file and the name of a column, got null and " + label);
         Records.require(
                 !file.toString().isEmpty(), "Csv(file, label) needs the name of a file or folder, got an empty one");
-        Records.require(choices != null && fileChoices != null, "Csv needs its options, got null; write new Csv(file, label)");
+        Records.require(
+                choices != null && fileChoices != null, "Csv needs its options, got null; write new Csv(file, label)");
         TableSources.check(label, target, window, test != null, choices);
     }
 

@@ -8,6 +8,7 @@ final class DefaultPartition {
     private DefaultPartition() {}
 
     /** A shipped source says if its data name clients, so that typing an experiment reads and downloads nothing. */
+    @SuppressWarnings("ReferenceEquality")
     static Partition of(Source source) {
         Partition inner = source instanceof Derived derived ? derived.source().partition() : new Iid();
         if (source.getClass().getProtectionDomain() == Source.class.getProtectionDomain() || !(inner instanceof Iid))

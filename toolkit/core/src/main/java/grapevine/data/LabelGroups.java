@@ -17,6 +17,7 @@ final class LabelGroups {
     private LabelGroups() {}
 
     /** The class of an example is its rarest label, or a range of these if there are too many. */
+    @SuppressWarnings("ReferenceEquality")
     static Dataset byRarestLabel(String name, List<Integer> shape, LabelSpace space, Samples train, Samples test) {
         int none = space.names().size();
         int[] counts = new int[none];

@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -90,7 +91,7 @@ final class Values {
 
     /** Those of an array or a collection. */
     static List<?> elements(Object value) {
-        if (value instanceof Collection<?> collection) return new ArrayList<>(collection);
+        if (value instanceof Collection<?> collection) return Collections.unmodifiableList(new ArrayList<>(collection));
         return IntStream.range(0, Array.getLength(value))
                 .mapToObj(k -> Array.get(value, k))
                 .toList();

@@ -1,8 +1,8 @@
 package grapevine.data;
 
 import static grapevine.data.CsvCasesTest.refusal;
+import static grapevine.data.TableWriters.columnValues;
 import static grapevine.data.TableWriters.features;
-import static grapevine.data.TableWriters.values;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -48,7 +48,7 @@ class ArffTest {
     void denseAndSparseRowsAreAlikeAndCodesAreCategories(String rows) throws IOException {
         Csv arff = arff(HEADER + rows).fillMissing(true);
         assertEquals(List.of("mass (g)", "grade=3", "grade=1", "grade=2"), features(arff));
-        assertArrayEquals(new double[] {0, 2.125, 1.0625}, values(arff, "mass (g)"), 1e-3);
+        assertArrayEquals(new double[] {0, 2.125, 1.0625}, columnValues(arff, "mass (g)"), 1e-3);
         assertEquals(List.of("it's ripe", "no"), arff.test(arff.file()).read().classes());
     }
 
@@ -67,9 +67,9 @@ class ArffTest {
                 "01/02/1970 12", 1970-01-01T06:00:00, 1, NA, 0.5, {1}
                 "02/01/1970 00", 1970-01-03T00:00:00, 4, EU, 1.5
                 """);
-        assertArrayEquals(new double[] {1.5, 31}, values(arff, "day"));
-        assertArrayEquals(new double[] {0.25, 2}, values(arff, "at"));
-        assertArrayEquals(new double[] {1, 0}, values(arff, "land=NA"));
+        assertArrayEquals(new double[] {1.5, 31}, columnValues(arff, "day"));
+        assertArrayEquals(new double[] {0.25, 2}, columnValues(arff, "at"));
+        assertArrayEquals(new double[] {1, 0}, columnValues(arff, "land=NA"));
         Dataset data = arff.test(arff.file()).read();
         assertEquals(List.of("0.5", "1.5"), data.classes());
     }

@@ -1,12 +1,12 @@
 package grapevine.data;
 
 import static grapevine.data.CsvCasesTest.refusal;
+import static grapevine.data.TableWriters.columnValues;
 import static grapevine.data.TableWriters.features;
 import static grapevine.data.TableWriters.parquet;
 import static grapevine.data.TableWriters.row;
 import static grapevine.data.TableWriters.sheet;
 import static grapevine.data.TableWriters.stored;
-import static grapevine.data.TableWriters.values;
 import static grapevine.data.TableWriters.workbook;
 import static grapevine.data.TableWriters.written;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -66,10 +66,11 @@ class DeclaredTypesTest {
 
     @Test
     void aZeroWithoutItsFirstDigitIsZero() throws IOException {
-        assertArrayEquals(new double[] {0, .5, .7, 0, .9, .6, .8, .4, .3, .2}, values(stored("bare-zero.arff"), "x"));
+        assertArrayEquals(
+                new double[] {0, .5, .7, 0, .9, .6, .8, .4, .3, .2}, columnValues(stored("bare-zero.arff"), "x"));
         String head = "@relation r\n@attribute x real\n@attribute label {a,b}\n@data\n";
         assertArrayEquals(
-                new double[] {0, 0, 0, 2}, values(file("t.arff", head + "-.0,a\n+.0,b\n{0 .0}\n2.0,b\n"), "x"));
+                new double[] {0, 0, 0, 2}, columnValues(file("t.arff", head + "-.0,a\n+.0,b\n{0 .0}\n2.0,b\n"), "x"));
         assertTrue(refusal(file("t.arff", head + "1.5.0,a\n2,b\n3,a\n")).contains("in x, got 1.5.0"));
     }
 
@@ -155,7 +156,7 @@ class DeclaredTypesTest {
         assertEquals(
                 List.of("read code as words, since the file has them as texts; decimal(\".\") overrules"),
                 codes.read().notes().subList(0, 1));
-        assertArrayEquals(new double[] {401.9, 250.1}, Arrays.copyOf(values(codes.decimal("."), "code"), 2));
+        assertArrayEquals(new double[] {401.9, 250.1}, Arrays.copyOf(columnValues(codes.decimal("."), "code"), 2));
     }
 
     @Test
@@ -181,7 +182,7 @@ class DeclaredTypesTest {
         assertEquals(
                 List.of("dose"), features(levels.replace("dose", "low", "1").replace("dose", "high", "5")));
         Csv quoted = json(i -> "'x':'" + i % 7 + ".5','label':'" + cycle(i, "a", "b") + "'");
-        assertEquals(1.5, values(quoted, "x")[1]);
+        assertEquals(1.5, columnValues(quoted, "x")[1]);
         assertEquals(
                 List.of("read the texts in x as numbers; words(columns) overrules"),
                 quoted.read().notes());
@@ -200,10 +201,10 @@ class DeclaredTypesTest {
 
     @Test
     void timesOfADayOrMoreKeepTheScaleOfShorterOnes() throws IOException {
-        assertEquals(1.1, values(stored("dur.xlsx"), "took")[0]); // 26:24
+        assertEquals(1.1, columnValues(stored("dur.xlsx"), "took")[0]); // 26:24
         double[] days = {0.25, 1, 1.5, 59.5, 60.5, 400};
-        assertArrayEquals(days, values(book("h:mm", days), "took"));
-        assertArrayEquals(new double[] {19723.25, 19723.5}, values(book("h:mm", 45292.25, 45292.5), "took"));
+        assertArrayEquals(days, columnValues(book("h:mm", days), "took"));
+        assertArrayEquals(new double[] {19723.25, 19723.5}, columnValues(book("h:mm", 45292.25, 45292.5), "took"));
     }
 
     @Test
@@ -223,8 +224,9 @@ class DeclaredTypesTest {
         assertEquals(
                 "needs a date like the other rows in took, got 00:00:00; correct it, or call missingIn(\"took\", \"00:00:00\") if it marks a gap",
                 refusal(zeros).replaceFirst("date-zero.xlsx row \\d+ ", ""));
-        assertTrue(Arrays.stream(values(zeros.missingIn("took", "00:00:00").fillMissing(true), "took"))
-                .allMatch(day -> day > 19_000));
+        assertTrue(
+                Arrays.stream(columnValues(zeros.missingIn("took", "00:00:00").fillMissing(true), "took"))
+                        .allMatch(day -> day > 19_000));
         assertTrue(refusal(book("h:mm", 0.5, 45292.5, 0.25))
                 .contains("row 3 needs a time without a date like the other rows"));
         assertTrue(refusal(file("t.csv", "day,label\n2024-01-01,a\n18:30,b\n2024-01-03,a\n"))
@@ -241,7 +243,7 @@ class DeclaredTypesTest {
         Csv shards = written("durations");
         double[] seconds = {1, 90, 3600, 7};
         assertArrayEquals(
-                IntStream.range(0, 16).mapToDouble(i -> seconds[i % 4]).toArray(), values(shards, "stay"));
+                IntStream.range(0, 16).mapToDouble(i -> seconds[i % 4]).toArray(), columnValues(shards, "stay"));
         Csv nanos = written("durations/part-00003.parquet").pairs(false);
         Path millis = shards.file().resolve("part-00001.parquet");
         for (Csv csv : List.of(nanos, nanos.rescale("stay", 0.5))) {
@@ -267,7 +269,7 @@ class DeclaredTypesTest {
                     refusal(file("t.csv", "time,label\n18:30,a\n19:45,b\n" + hour + ",a\n21:10,b\n17:55,a\n")));
         assertArrayEquals(
                 new double[] {.75, .25, .875, .5},
-                values(file("t.csv", "time,label\n18:00,a\n06:00:01,b\n21:00:01,a\n12:00,b\n"), "time"));
+                columnValues(file("t.csv", "time,label\n18:00,a\n06:00:01,b\n21:00:01,a\n12:00,b\n"), "time"));
     }
 
     @Test

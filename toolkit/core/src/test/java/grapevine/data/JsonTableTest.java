@@ -1,9 +1,9 @@
 package grapevine.data;
 
 import static grapevine.data.CsvCasesTest.refusal;
+import static grapevine.data.TableWriters.columnValues;
 import static grapevine.data.TableWriters.features;
 import static grapevine.data.TableWriters.row;
-import static grapevine.data.TableWriters.values;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -50,15 +50,15 @@ class JsonTableTest {
                 "{\n'x': 2.125,\n'label': 'a'\n}\n{\n'x': 950,\n'label': 'b'\n}"
             })
     void aLayoutIsFoundByTheLabel(String text) throws IOException {
-        assertArrayEquals(new double[] {2.125, 950}, values(json(text), "x"));
-        assertArrayEquals(new double[] {1, 0}, values(new Csv(json(text).file(), "x"), "label=a"));
+        assertArrayEquals(new double[] {2.125, 950}, columnValues(json(text), "x"));
+        assertArrayEquals(new double[] {1, 0}, columnValues(new Csv(json(text).file(), "x"), "label=a"));
     }
 
     @Test
     void rowsWithoutNamesTakeTheOptionsOfCsv() throws IOException {
         Csv values = json("[[2, 'a'], [5, 'b']]");
         assertTrue(refusal(values).endsWith("call columns(names) or header(false)"));
-        assertArrayEquals(new double[] {2, 5}, values(values.columns("x", "label"), "x"));
+        assertArrayEquals(new double[] {2, 5}, columnValues(values.columns("x", "label"), "x"));
     }
 
     @Test
@@ -67,7 +67,7 @@ class JsonTableTest {
                         + "{'size': {'cm': 4}, 'label': 'b'}")
                 .fillMissing(true);
         assertEquals(List.of("x", "size.cm"), features(nested));
-        assertArrayEquals(new double[] {3, 2, 4}, values(nested, "size.cm"));
+        assertArrayEquals(new double[] {3, 2, 4}, columnValues(nested, "size.cm"));
         assertEquals(List.of("x"), features(nested.leaveOut("size")));
         assertTrue(refusal(nested.fillMissing(false)).startsWith("t.json line 2 needs a value in x"));
         assertEquals(

@@ -1,9 +1,9 @@
 package grapevine.data;
 
 import static grapevine.data.CsvCasesTest.refusal;
+import static grapevine.data.TableWriters.columnValues;
 import static grapevine.data.TableWriters.features;
 import static grapevine.data.TableWriters.parquet;
-import static grapevine.data.TableWriters.values;
 import static grapevine.data.TableWriters.written;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -43,7 +43,7 @@ class ParquetTest {
     void categoriesZonesAndNamesKeepTheirMeaning() {
         Csv types = written("types.parquet").leaveOut("tags", "place", "photo");
         assertEquals(List.of("grade=1", "grade=2", "grade=5", "at", "Label"), features(types));
-        assertArrayEquals(new double[] {1, 1.5, 2, 2.5}, values(types, "at")); // 9:00 in Tokyo is midnight in UTC
+        assertArrayEquals(new double[] {1, 1.5, 2, 2.5}, columnValues(types, "at")); // 9:00 in Tokyo is midnight in UTC
     }
 
     @Test

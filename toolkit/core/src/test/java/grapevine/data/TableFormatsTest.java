@@ -1,10 +1,10 @@
 package grapevine.data;
 
 import static grapevine.data.CsvCasesTest.refusal;
+import static grapevine.data.TableWriters.columnValues;
 import static grapevine.data.TableWriters.parquet;
 import static grapevine.data.TableWriters.row;
 import static grapevine.data.TableWriters.sheet;
-import static grapevine.data.TableWriters.values;
 import static grapevine.data.TableWriters.workbook;
 import static grapevine.data.TableWriters.written;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
@@ -184,15 +184,15 @@ class TableFormatsTest {
                 "GIF89a"
             })
     void aHeaderThatBeginsLikeAnotherFormatIsStillAHeader(String name) throws IOException {
-        assertArrayEquals(new double[] {2, 5}, values(file("t.csv", name + ",label\n2,a\n5,b\n"), name));
+        assertArrayEquals(new double[] {2, 5}, columnValues(file("t.csv", name + ",label\n2,a\n5,b\n"), name));
     }
 
     @Test
     void aTitleInJsonAndArffWithGivenNamesAreStillDelimitedText() throws IOException {
         assertArrayEquals(
-                new double[] {2, 5}, values(file("t.csv", "{\"site\": 1}\n\"x\",\"label\"\n2,a\n5,b\n"), "x"));
+                new double[] {2, 5}, columnValues(file("t.csv", "{\"site\": 1}\n\"x\",\"label\"\n2,a\n5,b\n"), "x"));
         Csv arff = file("t.arff", "@relation t\n@attribute x real\n@attribute y string\n@data\n2,a\n5,b\n");
-        assertArrayEquals(new double[] {2, 5}, values(arff.skipLines(4).columns("x", "label"), "x"));
+        assertArrayEquals(new double[] {2, 5}, columnValues(arff.skipLines(4).columns("x", "label"), "x"));
     }
 
     @Test

@@ -36,7 +36,7 @@ final class TableWriters {
     }
 
     /** The values of a feature in the order of the file, with gaps filled. */
-    static double[] values(Csv csv, String column) {
+    static double[] columnValues(Csv csv, String column) {
         Dataset data = csv.test(csv.file()).read();
         var encoding = data.metadata().encoding();
         int at = encoding.featureNames().indexOf(column), width = encoding.rowWidth();

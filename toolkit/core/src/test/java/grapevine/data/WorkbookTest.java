@@ -1,10 +1,10 @@
 package grapevine.data;
 
 import static grapevine.data.CsvCasesTest.refusal;
+import static grapevine.data.TableWriters.columnValues;
 import static grapevine.data.TableWriters.features;
 import static grapevine.data.TableWriters.row;
 import static grapevine.data.TableWriters.sheet;
-import static grapevine.data.TableWriters.values;
 import static grapevine.data.TableWriters.workbook;
 import static grapevine.data.TableWriters.written;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
@@ -59,11 +59,12 @@ class WorkbookTest {
     @Test
     void anUntidySheetIsFoundAndReadWithNotes() {
         Csv harvest = written("harvest.xlsx").fillMissing(true);
-        assertArrayEquals(new double[] {7, 8, 9, 10}, values(harvest, "share"));
-        assertArrayEquals(new double[] {19723, 19724, 19725, 19726}, values(harvest, "day")); // in the system of 1904
-        assertArrayEquals(new double[] {0, 0.25, 0.5, 0.75}, values(harvest, "time"));
-        assertArrayEquals(new double[] {20, 21, 21.333, 23}, values(harvest, "mass"));
-        assertArrayEquals(new double[] {1, 1, 0, 0}, values(harvest, "site=east"));
+        assertArrayEquals(new double[] {7, 8, 9, 10}, columnValues(harvest, "share"));
+        assertArrayEquals(
+                new double[] {19723, 19724, 19725, 19726}, columnValues(harvest, "day")); // in the system of 1904
+        assertArrayEquals(new double[] {0, 0.25, 0.5, 0.75}, columnValues(harvest, "time"));
+        assertArrayEquals(new double[] {20, 21, 21.333, 23}, columnValues(harvest, "mass"));
+        assertArrayEquals(new double[] {1, 1, 0, 0}, columnValues(harvest, "site=east"));
         List<String> notes = harvest.test(harvest.file()).read().notes();
         for (String note : List.of(
                 "read the sheet Harvest, not About; sheet(name) overrules",
@@ -107,7 +108,7 @@ class WorkbookTest {
     @Test
     void formulasNeedTheirResults() throws IOException {
         Csv two = written("formulas.xlsx");
-        assertArrayEquals(new double[] {0, 2, 4, 6}, values(two.sheet("computed"), "twice"));
+        assertArrayEquals(new double[] {0, 2, 4, 6}, columnValues(two.sheet("computed"), "twice"));
         assertEquals(
                 "formulas.xlsx row 2 needs a number, date or word in twice, got a formula without its result; recalculate and save the workbook in Excel or LibreOffice, or call leaveOut(\"twice\")",
                 refusal(two.sheet("not computed")));
@@ -145,10 +146,14 @@ class WorkbookTest {
         assertEquals(
                 "t.xlsx row 3 needs a number, not a text, in x, got 3,5; enter it as a number",
                 refusal(book(row("x", "label") + row(2.125, "a") + row("3,5", "b"))));
-        assertArrayEquals(new double[] {2, 3.5}, values(book(row("x", "label") + row(2, "a") + row("3,5", "b")), "x"));
+        assertArrayEquals(
+                new double[] {2, 3.5}, columnValues(book(row("x", "label") + row(2, "a") + row("3,5", "b")), "x"));
         assertArrayEquals(
                 new double[] {2.125, 950},
-                values(book(row("x", "label") + row(2.125, "a") + row(950, "b")).decimal(","), "x"));
+                columnValues(
+                        book(row("x", "label") + row(2.125, "a") + row(950, "b"))
+                                .decimal(","),
+                        "x"));
     }
 
     @Test
@@ -166,10 +171,10 @@ class WorkbookTest {
     void aSheetWithoutAHeaderTakesTheOptionsOfCsv() throws IOException {
         Csv book = book(row("title") + row(2, "a") + row(5, "b"));
         assertTrue(refusal(book).endsWith("call columns(names) or header(false)"));
-        assertArrayEquals(new double[] {2, 5}, values(book.columns("x", "label"), "x"));
+        assertArrayEquals(new double[] {2, 5}, columnValues(book.columns("x", "label"), "x"));
         assertArrayEquals(
                 new double[] {2, 5},
-                values(new Csv(book.file(), "column 2").header(false).skipLines(1), "column 1"));
+                columnValues(new Csv(book.file(), "column 2").header(false).skipLines(1), "column 1"));
     }
 
     @Test

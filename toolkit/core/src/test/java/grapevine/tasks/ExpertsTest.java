@@ -87,7 +87,7 @@ class ExpertsTest {
             double[] p = softmax(affine(x, 0, E, input)), f = new double[10];
             for (int e : IntStream.range(0, E)
                     .boxed()
-                    .sorted(Comparator.comparing(k -> -p[k]))
+                    .sorted(Comparator.comparingDouble(k -> -p[k]))
                     .limit(2)
                     .toList()) {
                 int at = GATE + e * EXPERT;

@@ -51,7 +51,8 @@ public final class MavenResolver implements BiFunction<List<String>, List<String
             List<String> coordinates, List<String> repositories, DownloadMonitor monitor) {
         ContextOverrides.Builder settings =
                 ContextOverrides.create().withUserSettings(true).checksumPolicy(ContextOverrides.ChecksumPolicy.FAIL);
-        // Maven records a file's origin in a form that this resolver does not know, and so it would not use that file offline.
+        // Maven records a file's origin in a form that this resolver does not know, and so it would not use that file
+        // offline.
         settings.configProperties(Map.of("aether.enhancedLocalRepository.trackingFilename", "_grapevine.repositories"));
         if (Boolean.getBoolean("grapevine.maven.offline")) settings.offline(true); // for the command doctor
         try (Context context = Runtimes.INSTANCE.getRuntime().create(settings.build())) {

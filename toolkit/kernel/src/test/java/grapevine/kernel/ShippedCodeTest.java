@@ -146,7 +146,7 @@ class ShippedCodeTest {
             JsonElement solution = cell.getAsJsonObject("metadata").get("solution");
             if (solution != null) cells.add(joined(solution));
         }
-        return cells;
+        return Collections.unmodifiableList(cells);
     }
 
     private static String joined(JsonElement lines) {

@@ -5,6 +5,7 @@ import grapevine.charts.json.JsonNode;
 import grapevine.charts.json.ObjectNode;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -123,7 +124,7 @@ public final class AxisNames {
         figure.set("data", data);
         if (!figure.at("/layout/barmode").asText().matches("stack|relative"))
             figure.withObject("/layout").put("barmode", "overlay");
-        return singles;
+        return Collections.unmodifiableList(singles);
     }
 
     private static boolean isBarOrBox(JsonNode trace) {

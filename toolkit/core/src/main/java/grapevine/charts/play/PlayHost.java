@@ -52,6 +52,7 @@ public final class PlayHost {
     }
 
     /** Whether a value is a playground that this cell shows already. */
+    @SuppressWarnings("ReferenceEquality")
     public synchronized boolean isShowing(Object value) {
         return shown.get() == value && cells.getAsInt() == cell;
     }

@@ -14,6 +14,7 @@ import grapevine.charts.json.ObjectNode;
 import java.awt.Color;
 import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** An axis of a given length with its ticks and its title: x below a plot, y at its left, or y2 at its right. */
@@ -80,7 +81,7 @@ final class AxisLayout {
                     && labels().stream()
                             .noneMatch(tick -> tick.value() == chosen.asDouble()
                                     && !tick.label().isEmpty())) missing.add(AxisTicks.label(chosen.asDouble()));
-        return missing;
+        return Collections.unmodifiableList(missing);
     }
 
     /** The pixels that the title and the names of this axis need along it. */

@@ -14,6 +14,7 @@ import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -115,7 +116,7 @@ public final class PublishedFiles {
             throw Reading.unreadable(root, e);
         }
         if (!missing.isEmpty()) deviations.add(0, folder + " lacks " + String.join(", ", missing));
-        return deviations;
+        return Collections.unmodifiableList(deviations);
     }
 
     private static String unpacked(String name) {

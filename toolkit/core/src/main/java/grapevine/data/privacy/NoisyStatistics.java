@@ -210,7 +210,7 @@ public final class NoisyStatistics {
         double least = least(deviation());
         List<Integer> named = counts.keySet().stream()
                 .filter(category -> counts.get(category) > least)
-                .sorted(Comparator.comparing(category -> -counts.get(category)))
+                .sorted(Comparator.comparingDouble(category -> -counts.get(category)))
                 .toList();
         return new Categories(
                 named,

@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +56,7 @@ final class JobFileMerge {
             Object[] parcel = values(Files.readAllBytes(file));
             List<ByteBuffer> jobs = new ArrayList<>();
             for (Object job : values((byte[]) parcel[parcel.length - 1])) jobs.add(ByteBuffer.wrap((byte[]) job));
-            return jobs;
+            return Collections.unmodifiableList(jobs);
         } catch (ObjectStreamException | EOFException | ClassNotFoundException | RuntimeException noJobFile) {
             return List.of(); // see isForeign
         }

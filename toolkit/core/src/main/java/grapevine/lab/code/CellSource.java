@@ -104,6 +104,7 @@ final class CellSource {
         return NUMBERS.matcher(text).replaceAll("");
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void add(Class<?> wrapper) {
         if (wrappers.putIfAbsent(wrapper, new TreeSet<>()) != null) return;
         CellTypes.Source source = CellTypes.source(wrapper);

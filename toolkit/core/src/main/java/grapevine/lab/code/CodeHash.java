@@ -150,6 +150,7 @@ public final class CodeHash {
     }
 
     /** Whether a class belongs to a module of this toolkit, whose changes the revision counts. */
+    @SuppressWarnings("ReferenceEquality")
     public static boolean isToolkit(Class<?> type) {
         return type.getName().startsWith("grapevine.")
                 && (type.getProtectionDomain() == CodeHash.class.getProtectionDomain()
@@ -253,6 +254,7 @@ public final class CodeHash {
     }
 
     /** With the methods that it refers to. The toolkit's lambdas count too, since they wrap those of the user. */
+    @SuppressWarnings("ReferenceEquality")
     private String lambda(Object lambda, int depth) {
         Class<?> type = lambda.getClass();
         if (!isFromCell(lambda) && !isToolkit(type)) throw unreadable("a lambda that no cell has defined");

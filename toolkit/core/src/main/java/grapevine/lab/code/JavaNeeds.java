@@ -52,6 +52,7 @@ public record JavaNeeds(Map<String, Integer> uses) {
         return of(cells, types, OLDEST);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     static JavaNeeds of(Map<String, byte[]> cells, Collection<Class<?>> types, int oldest) {
         if (JavaApi.RUNNING <= oldest) return new JavaNeeds(Map.of());
         ClassLoader toolkit = JavaNeeds.class.getClassLoader(), loader = toolkit;

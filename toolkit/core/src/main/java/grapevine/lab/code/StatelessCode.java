@@ -94,6 +94,7 @@ public final class StatelessCode {
         checkFields(value, type.getSuperclass(), place);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private boolean isUsers(Class<?> type) {
         return !type.isArray()
                 && (CellBytecode.isFromCell(origin)

@@ -90,7 +90,7 @@ public final class LiveRun implements AutoCloseable {
                 : new LiveRun(experiment, Runner.atLastFork(stored.experiment(), stored.lineage()));
     }
 
-    /** @param typed the experiment, if it uses classes defined in a notebook; else null */
+    /** The run in a file; {@code typed} is its experiment if that uses classes of a notebook, and else null. */
     public static LiveRun resume(ExperimentSettings typed, Path saved) {
         Runner runner = RunFile.resume(typed == null ? null : typed.setup(), saved);
         return new LiveRun(typed == null ? ExperimentSettings.of(runner.setup) : typed.withSetup(runner.setup), runner);

@@ -130,7 +130,7 @@ public final class RunGroup {
             String label = telling.stream().map(Choice::label).collect(Collectors.joining(", "));
             labels.add(DataFiles.withoutFolders(label, experiments[labels.size()].setup()));
         }
-        return labels;
+        return Collections.unmodifiableList(labels);
     }
 
     public RunGroup names(String... names) {

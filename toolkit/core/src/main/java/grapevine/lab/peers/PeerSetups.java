@@ -61,6 +61,7 @@ import grapevine.training.ClassWeights;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -378,7 +379,7 @@ public final class PeerSetups {
             if (from.startFrom() != null)
                 lines.add(
                         "start weights: those of startFrom, with whatever they reveal of the data that they were trained on");
-            return lines;
+            return Collections.unmodifiableList(lines);
         }
 
         @Override

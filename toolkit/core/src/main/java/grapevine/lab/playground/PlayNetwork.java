@@ -21,6 +21,7 @@ import grapevine.simulation.Simulation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -168,7 +169,7 @@ final class PlayNetwork {
             Use idle = availability.joined(arc.from(), arc.to(), now) ? Use.IDLE : Use.CUT;
             links.add(new Link(arc.from(), arc.to(), oneWay, active.contains(arc) ? Use.ACTIVE : idle));
         }
-        return links;
+        return Collections.unmodifiableList(links);
     }
 
     private record Arc(int from, int to) {

@@ -341,7 +341,7 @@ public final class PublishedRuns {
 
     /** The entries of the run, those with most measurements first. */
     public Stream<Entry> find(StoredKey key, boolean tunes) {
-        return find(key).filter(entry -> entry.tunes() == tunes).sorted(Comparator.comparing(entry -> -entry.rows()
+        return find(key).filter(entry -> entry.tunes() == tunes).sorted(Comparator.comparingInt(entry -> -entry.rows()
                 .size()));
     }
 

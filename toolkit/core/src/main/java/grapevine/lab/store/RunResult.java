@@ -77,6 +77,7 @@ public record RunResult(
     public record Failure(String text, String message) {}
 
     /** It reads like an exception here. */
+    @SuppressWarnings("OverrideThrowableToString") // its text names the class that was thrown there
     private static final class Elsewhere extends RuntimeException {
         private static final long serialVersionUID = 1;
         private final String text;

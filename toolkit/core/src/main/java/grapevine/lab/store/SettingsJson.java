@@ -209,6 +209,7 @@ public final class SettingsJson {
                         + ", got none; run the cell that defines it, or make the experiment again and " + remedy));
     }
 
+    @SuppressWarnings("ReferenceEquality")
     static boolean isShipped(Class<?> type) {
         String stored = StoredNames.packageOf(type) + ".";
         return type.getClassLoader() == SettingsJson.class.getClassLoader()

@@ -32,6 +32,7 @@ import grapevine.lab.verify.SavedResult;
 import grapevine.lab.verify.SavedResult.Unverifiable;
 import grapevine.simulation.Training;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -210,6 +211,6 @@ record PublishedRunCheck(String group, Job job, PublishedRuns.Entry entry, Learn
         numbers.add(Pair.within("messages", now.round(), (double) saved.messages(), (double) now.messages(), 0));
         numbers.add(Pair.within("bytes", now.round(), (double) saved.bytes(), (double) now.bytes(), 0));
         numbers.add(Pair.within("time", now.round(), saved.time(), now.time(), tolerance.relative() * saved.time()));
-        return numbers;
+        return Collections.unmodifiableList(numbers);
     }
 }

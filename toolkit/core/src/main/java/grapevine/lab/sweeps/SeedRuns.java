@@ -66,8 +66,8 @@ public final class SeedRuns implements LatexTable.Entry, SeedAverages {
         this.tuning = tuning;
         this.setup = setup;
         planned = Arrays.stream(seeds).boxed().toList();
-        runs = new TreeMap<>(Comparator.comparing(planned::indexOf));
-        curves = new TreeMap<>(Comparator.comparing(planned::indexOf));
+        runs = new TreeMap<>(Comparator.comparingInt(planned::indexOf));
+        curves = new TreeMap<>(Comparator.comparingInt(planned::indexOf));
     }
 
     /** Adds the run of a seed, as it was measured. */

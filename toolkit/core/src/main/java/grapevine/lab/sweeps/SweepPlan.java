@@ -37,7 +37,7 @@ import java.util.stream.IntStream;
  * @param rounds the most that a run has
  * @param tuned the learning rates that are reused
  * @param kept the derived metrics that are published
- * @param varied whether {@code vary} or {@code tune} has added a factor
+ * @param varied whether {@code vary(...)} or {@code tune(...)} has added a factor
  */
 public record SweepPlan(
         List<CellPlan> cells,

@@ -62,7 +62,8 @@ final class SweepProgress implements Trials.Progress {
 
     void finish() {
         expect();
-        Chart shown = last = chart();
+        last = chart();
+        Chart shown = last;
         live.position(this::ended);
         if (shown != null || begun) live.finish(rounds(0), runsDone() + hint.text(), () -> shown);
     }

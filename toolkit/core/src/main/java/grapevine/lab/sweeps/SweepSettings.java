@@ -39,7 +39,7 @@ import java.util.stream.Stream;
  * @param goal the metric by which rates are chosen; null: the main metric
  * @param tuned the learning rates that are reused
  * @param latest the factor that was named last
- * @param varied whether {@code vary} or {@code tune} has added one
+ * @param varied whether {@code vary(...)} or {@code tune(...)} has added one
  * @param kept the derived metrics that are published
  * @param targets those of the goal and of the kept metrics, whose exact rounds the runs find
  * @param listed the experiments of a picture, cell by cell; else empty

@@ -65,6 +65,7 @@ public final class LambdaCode {
     }
 
     /** Whether a class or a lambda is DJL's or this module's. A user's code may be packed into the same jar. */
+    @SuppressWarnings("ReferenceEquality")
     public static boolean shipped(Class<?> type) {
         return type.getName().startsWith("ai.djl.")
                 || (type.getName().startsWith("grapevine.")

@@ -50,6 +50,7 @@ abstract class DeferredArray extends PtNDArray {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public void attach(NDManager manager) {
         if (!deferred() || !tiedToStep() || manager != ofStep) super.attach(manager);
     }

@@ -254,6 +254,7 @@ public final class Fusion implements AutoCloseable {
     }
 
     /** Null if it was not computed, or if an array that became an ordinary one has taken its memory. */
+    @SuppressWarnings("ReferenceEquality")
     private NDArray ownedValue(Version version) {
         NDArray value = version.node == null ? null : version.node.value;
         return value != null && value.getManager() == manager ? value : null;

@@ -234,6 +234,7 @@ final class LazyArray extends DeferredArray {
     }
 
     /** Null if its views are the engine's. */
+    @SuppressWarnings("ReferenceEquality")
     private synchronized RowSource views() {
         if (node == null || !fusion.recordsRows() || getManager() != fusion.manager) return null;
         if (views == null) views = new RowSource(this);

@@ -46,6 +46,7 @@ public final class LazyCopy extends DeferredArray {
     }
 
     /** A copy with memory of its own. */
+    @SuppressWarnings("ReferenceEquality")
     public static NDArray copy(NDArray array, Shape shape, NDManager owner) {
         NDArray source = isUnused(array) ? ((LazyCopy) array).original : array;
         NDArray shaped = source.getShape().equals(shape) ? source : source.reshape(shape), copy = shaped.duplicate();

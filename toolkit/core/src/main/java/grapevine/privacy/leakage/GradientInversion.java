@@ -2,6 +2,7 @@ package grapevine.privacy.leakage;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.ejml.data.DMatrixRMaj;
@@ -39,7 +40,7 @@ public final class GradientInversion {
         for (int u : changed) guesses.add(ratio(weights[u], biases[u]));
         double[][] rows = Arrays.stream(changed).mapToObj(u -> weights[u]).toArray(double[][]::new);
         guesses.addAll(Unmixing.of(span(rows, examples)));
-        return guesses;
+        return Collections.unmodifiableList(guesses);
     }
 
     /** Noise or a mixture can give the bias the wrong sign, but images are not negative. */

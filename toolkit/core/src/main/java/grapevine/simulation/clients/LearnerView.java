@@ -75,6 +75,7 @@ record LearnerView(
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public void set(NDArray weights) {
         PhaseArrays arrays = party.outsideLoss("set(weights)");
         NDArray packed = packed("set(weights)", weights);
@@ -204,6 +205,7 @@ record LearnerView(
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public Learner and(Learner other) {
         if (!(other instanceof LearnerView more) || more.party != party)
             throw new IllegalArgumentException("and(other) needs a network of " + party + ", got " + other);

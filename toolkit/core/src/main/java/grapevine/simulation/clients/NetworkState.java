@@ -78,6 +78,7 @@ final class NetworkState {
      *
      * @param fromMessage whether they come from a message, so that later ones are relative to them
      */
+    @SuppressWarnings("ReferenceEquality")
     void replace(ModelPart part, NDArray packed, boolean fromMessage) {
         NDArray before = weights;
         boolean needed = before == reference; // by messages

@@ -170,7 +170,7 @@ final class OutgoingMessage implements SentMessage {
                             + ", got one vector; declare .layout(part.layout()), or .layout(Layout.flat(size)) if it has none");
             found.put(part, known.orElseGet(() -> Layout.flat((int) A.size())));
         }
-        return found;
+        return Collections.unmodifiableMap(found);
     }
 
     /** By the declaration, by the origin, or else by the shape of a part. */

@@ -246,6 +246,7 @@ public final class Phases implements Federation {
     }
 
     /** If all clients have taken their rows of one mix, that array is the result. */
+    @SuppressWarnings("ReferenceEquality")
     private NDArray models(NDArray X) {
         Optional<NDArray> mix = participants.get(0).mix();
         if (participants.size() == step.clients.length

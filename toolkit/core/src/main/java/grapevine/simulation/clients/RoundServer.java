@@ -192,6 +192,7 @@ final class RoundServer extends RoundParty implements Server {
      * Under compression, clients have their copy of each part: the one that was sent, or that the next message gives them. A
      * mean of uploads is a new model even if it has the old numbers, as in the matrix form.
      */
+    @SuppressWarnings("ReferenceEquality")
     private NDArray asClientsHaveIt(NDArray exact) {
         NDArray model = exact;
         Map<ModelPart, Compressed> last = new LinkedHashMap<>();

@@ -222,6 +222,7 @@ final class Trainer {
                         (value, share) -> backward.accept(value.mul(share))));
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private NDArray ofTask(Task task, NDArray model, Batch batch) {
         visited(model);
         ModelPart part = view.columns();

@@ -44,6 +44,7 @@ public final class TrafficTotals {
     }
 
     /** On a fixed graph, this takes no time for each client. */
+    @SuppressWarnings("ReferenceEquality")
     void overEachLink(Delivery used, int[] rows, long each) {
         if (used != links || rows != linked) settle();
         links = used;

@@ -59,6 +59,7 @@ public record Descent(Task task, IntFunction<Batch> batches, double learningRate
     }
 
     /** Gives the new models a manager of their own, and frees the old ones with all that was computed from them. */
+    @SuppressWarnings("ReferenceEquality")
     private static NDArray replace(NDArray before, NDArray after, NDArray start) {
         after.attach(start.getManager().newSubManager());
         if (before != start) before.getManager().close();

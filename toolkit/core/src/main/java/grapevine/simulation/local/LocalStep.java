@@ -421,6 +421,7 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public NDArray iterate(NDArray X, int steps, BiFunction<NDArray, Integer, NDArray> step) {
         local.requests().countsSteps();
         int mark = fusion.mark();

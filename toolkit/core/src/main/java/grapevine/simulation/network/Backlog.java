@@ -1,5 +1,7 @@
 package grapevine.simulation.network;
 
+import static java.util.Objects.requireNonNull;
+
 import ai.djl.ndarray.NDList;
 import grapevine.channel.Channel;
 import grapevine.checkpoint.parts.SavedNetwork.Kept;
@@ -87,7 +89,7 @@ record Backlog(Exchange exchange, MessageId id, long full) {
             if (!links.dropped(i, row) && (links.fault(i, row) == null || links.keeps(i, row)))
                 counts.put(exchange.clients[i], total);
         }
-        List<Kept> kept = new ArrayList<>(List.of(count(sender, sender, counts.remove(sender))));
+        List<Kept> kept = new ArrayList<>(List.of(count(sender, sender, requireNonNull(counts.remove(sender)))));
         counts.forEach((receiver, has) -> kept.add(count(sender, receiver, has)));
         exchange.store.queue(key(row, owner), kept);
         return sizes;

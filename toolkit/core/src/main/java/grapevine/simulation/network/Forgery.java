@@ -123,7 +123,7 @@ record Forgery(Exchange exchange, MessageRules rules, Post post) {
                         ? Optional.empty()
                         : Optional.of(Rows.window(message.references().get(part), one.sender(), scope))))
             if (attacks.test(one.sender())) forged.put(List.of(one.receiver(), one.sender()), one.rows());
-        return forged;
+        return Collections.unmodifiableMap(forged);
     }
 
     /**
@@ -196,6 +196,7 @@ record Forgery(Exchange exchange, MessageRules rules, Post post) {
     }
 
     /** The rows of a block, of which some are the attackers' and some are seen by them. */
+    @SuppressWarnings("ReferenceEquality")
     private NDArray forged(Block block, int[] attacking, int[] honest) {
         long[] path = LongStream.concat(Arrays.stream(post.path(block.id.number())), LongStream.of(block.part))
                 .toArray();

@@ -48,6 +48,7 @@ final class MessageEncoder {
      * @param known the receivers' copies before it, which may be changed
      * @param senders the clients of the rows
      */
+    @SuppressWarnings("ReferenceEquality")
     Encoded toNeighbours(MessageId id, NDList parts, NDList known, int[] senders) {
         if (plan.channel().compress() == null) return new Encoded(parts, Traffic.bytes(parts));
         NDList sent = new NDList();

@@ -122,6 +122,7 @@ public final class MessageMeanings {
     }
 
     /** The result of a mix has turned out to be the clients' models. */
+    @SuppressWarnings("ReferenceEquality")
     public void turnedOutModels(NDArray X) {
         if (unclear.removeIf(one -> one.result.orElse(null) == X && one.lack != Lack.KIND)) sent(true);
     }

@@ -1,5 +1,7 @@
 package grapevine.simulation.network;
 
+import static java.util.Objects.requireNonNull;
+
 import ai.djl.ndarray.NDManager;
 import grapevine.checkpoint.RunState;
 import grapevine.checkpoint.parts.SavedNetwork;
@@ -77,7 +79,7 @@ public final class NetworkMemory<M extends NetworkMemory.OfName<M>> {
     public <S extends Record & Algorithm.State> RunState<S> addedTo(RunState<S> run) {
         Map<String, SavedNetwork.Broadcasts> named = new TreeMap<>();
         byName.forEach((name, memory) -> named.put(name, memory.save()));
-        SavedNetwork.Broadcasts unnamed = named.remove(MessageId.UNNAMED);
+        SavedNetwork.Broadcasts unnamed = requireNonNull(named.remove(MessageId.UNNAMED));
         return new RunState<>(
                 run.state(),
                 run.draws(),

@@ -50,6 +50,7 @@ public record RunPlan(
         return isShipped(algorithm);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     public static boolean isShipped(Algorithm<?> algorithm) {
         return algorithm.getClass().getProtectionDomain() == Algorithm.class.getProtectionDomain();
     }

@@ -96,6 +96,7 @@ record Cohort(int[] clients, int all, boolean served) {
      * @param answered whether a server has a new model
      * @param writable the arrays of {@code whole} that share their memory with no other; updated for the new state
      */
+    @SuppressWarnings("ReferenceEquality")
     <S extends Record> S merged(S whole, S after, boolean answered, IntPredicate present, Set<NDArray> writable) {
         Map<String, Object> before = Records.components(whole);
         Set<NDArray> written = Collections.newSetFromMap(new IdentityHashMap<>());

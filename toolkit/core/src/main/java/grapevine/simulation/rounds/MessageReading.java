@@ -36,6 +36,7 @@ final class MessageReading {
     }
 
     /** The results of a mix, as the algorithm gets them. */
+    @SuppressWarnings("ReferenceEquality")
     NDList ofMix(MessageSpec spec, NDList sent, NDList results) {
         Optional<String> message = next(spec);
         boolean nothingArrived = results.stream().anyMatch(one -> sent.stream().anyMatch(part -> part == one));
@@ -68,6 +69,7 @@ final class MessageReading {
     }
 
     /** The algorithm has passed a result to a call that does not read its numbers. */
+    @SuppressWarnings("ReferenceEquality")
     void used(Object result) {
         watched.forEach((message, arrays) -> {
             if (arrays.stream().anyMatch(one -> one.array() == result)) read.add(message);

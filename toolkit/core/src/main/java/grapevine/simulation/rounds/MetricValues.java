@@ -3,6 +3,7 @@ package grapevine.simulation.rounds;
 import grapevine.core.Metric;
 import grapevine.core.Snapshot;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,7 +55,7 @@ public final class MetricValues {
             ofSome(metric, fewer).orElse(Map.of()).forEach((name, numbers) -> {
                 if (numbers.length == honest.length) names.add(name);
             });
-        return names;
+        return Collections.unmodifiableSet(names);
     }
 
     /** Empty if the metric, which works on all clients, fails without some: it then counts on a row for each. */
@@ -66,6 +67,7 @@ public final class MetricValues {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static boolean shipped(Metric metric) {
         return metric.getClass().getProtectionDomain() == Metric.class.getProtectionDomain();
     }

@@ -1,5 +1,7 @@
 package grapevine.simulation.rounds;
 
+import static java.util.Objects.requireNonNull;
+
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
@@ -19,6 +21,7 @@ import grapevine.simulation.plan.Timeline;
 import grapevine.simulation.state.Rows;
 import grapevine.simulation.state.SavedRunChecks;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -121,7 +124,7 @@ public final class RoundClock {
         if (needed.contains(round))
             models.put(round, Rows.copies(new NDList(Rows.window(X, 0, X.getManager())), manager));
         for (int sent : List.copyOf(models.keySet()))
-            if (!needed.contains(sent)) models.remove(sent).close();
+            if (!needed.contains(sent)) requireNonNull(models.remove(sent)).close();
         events.ifPresent(played -> {
             played.arrived.forEach(job -> totals.addJob(job.client(), job.end() - job.start(), List.of()));
             played.missed.forEach(job -> totals.addJob(job.client(), job.end() - job.start(), job.downloads()));
@@ -172,7 +175,7 @@ public final class RoundClock {
             uploads[0] += done.arrived() == null ? 0 : done.arrived().size();
             missed[0] += done.missed();
         }
-        return new TreeMap<>(Map.of("uploads", uploads, "missedUploads", missed));
+        return Collections.unmodifiableMap(new TreeMap<>(Map.of("uploads", uploads, "missedUploads", missed)));
     }
 
     /** What has to be saved after so many rounds. */

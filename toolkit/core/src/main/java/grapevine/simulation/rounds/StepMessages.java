@@ -120,6 +120,7 @@ final class StepMessages implements Messages, Relaying {
         return average(A, spec.of(kind));
     }
 
+    @SuppressWarnings("ReferenceEquality")
     NDArray average(NDArray A, MessageSpec declared) {
         NDList parts = new NDList(A);
         MessageRules rules = sending(parts, declared, Merge.AVERAGE, Optional.ofNullable(plan.consensus()));
@@ -136,6 +137,7 @@ final class StepMessages implements Messages, Relaying {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public NDArray mixInPlace(NDArray A) {
         Records.components(step.state).forEach((name, value) -> {
             if (value == A) // it is still needed if the round ends early
@@ -192,6 +194,7 @@ final class StepMessages implements Messages, Relaying {
     }
 
     /** Checks and notes a message with a row for each client, and returns its rules. */
+    @SuppressWarnings("ReferenceEquality")
     private MessageRules sending(NDList parts, MessageSpec declared, Merge merge, Optional<Consensus> how) {
         new MessageRules(plan, declared, merge, how).check(parts, step.clients.length);
         MessageRules rules = new MessageRules(plan, placed(completed(declared, parts, merge)), merge, how);
@@ -246,6 +249,7 @@ final class StepMessages implements Messages, Relaying {
     }
 
     /** The name of the component that an array is, unless that is the models. */
+    @SuppressWarnings("ReferenceEquality")
     private static Optional<String> component(Record state, NDArray A) {
         if (A == ((Algorithm.State) state).models()) return Optional.empty();
         return Records.components(state).entrySet().stream()
@@ -325,6 +329,7 @@ final class StepMessages implements Messages, Relaying {
         return made;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private boolean isResult(NDArray A) {
         return calls.result.isPresent() && calls.result.get() == A;
     }

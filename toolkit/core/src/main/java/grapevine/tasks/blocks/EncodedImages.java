@@ -30,6 +30,7 @@ public final class EncodedImages {
      *
      * @param lasting makes a manager that ends with the task
      */
+    @SuppressWarnings("ReferenceEquality")
     public NDArray of(NDManager manager, Samples images, int[] positions, Supplier<NDManager> lasting) {
         Shape shape = new Shape(positions.length, encoder.width());
         float[] pixels = images.features();

@@ -7,6 +7,7 @@ import grapevine.simulation.plain.Script.Trait;
 import grapevine.simulation.plain.Script.Way;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -240,7 +241,7 @@ final class PlainNetwork implements Network {
                         .filter(m -> m.sent == (m.overtaken ? before : newest) && open(newest, from, to))
                         .findFirst()
                         .ifPresent(m -> arrivals.add(m.arrival));
-        return arrivals;
+        return Collections.unmodifiableList(arrivals);
     }
 
     @Override

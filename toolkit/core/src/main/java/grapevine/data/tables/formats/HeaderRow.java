@@ -10,6 +10,7 @@ import grapevine.data.tables.Selection;
 import grapevine.data.tables.TextTable;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -49,7 +50,7 @@ record HeaderRow(TableInput input, Dialect dialect, Selection selection) {
                         + "]; call header(true) to rename them, or header(false) if they are values");
             List<String> names = new ArrayList<>(dialect.columns());
             if (dialect.hint() && first.size() == names.size() - 1) names.remove(selection.label());
-            return names;
+            return Collections.unmodifiableList(names);
         }
         if (!named && !dialect.hasHeader())
             return IntStream.range(0, first.size())
@@ -58,7 +59,7 @@ record HeaderRow(TableInput input, Dialect dialect, Selection selection) {
         if (open && (named || selection.needed().isEmpty()) && areValues(first, body))
             input.doubt(place + " needs names of columns, got the values [" + Cells.listed(first) + "]; "
                     + input.advice().orRewrite(NO_HEADER + ", else header(true)"));
-        return first;
+        return Collections.unmodifiableList(first);
     }
 
     /** Whether the first row looks like the others: at the label and most of the rest, or without a label everywhere. */

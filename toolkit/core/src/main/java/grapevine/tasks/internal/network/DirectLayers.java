@@ -80,6 +80,7 @@ final class DirectLayers {
         return walk.builder.network(oneLogit ? new Sequence(List.of(layers, new OneLogitLayer())) : layers, objective);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static Objective objective(Block block, Loss loss) {
         if (block instanceof LatentModel vae) {
             if (loss instanceof VaeLoss) return new NegativeElbo(vae.latent());

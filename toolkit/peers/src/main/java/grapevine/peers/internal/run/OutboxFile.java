@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -70,7 +71,7 @@ final class OutboxFile {
                 messages.add(new Outbox.Message(round, call, receivers, in.readNBytes(Math.max(0, in.readInt()))));
             }
             require(crc.getValue() == in.readLong() && in.read() < 0, damaged);
-            return messages;
+            return Collections.unmodifiableList(messages);
         } catch (EOFException cutOff) {
             throw new IllegalArgumentException(damaged, cutOff);
         }

@@ -64,6 +64,7 @@ final class PeerProcesses implements AutoCloseable {
     }
 
     /** Other kernels than Grapevine's load the toolkit from elsewhere than Java's own class path. */
+    @SuppressWarnings("ReferenceEquality")
     private static String classPath() {
         return LocalPeer.class.getClassLoader() == ClassLoader.getSystemClassLoader()
                         && Thread.currentThread().getContextClassLoader() == ClassLoader.getSystemClassLoader()

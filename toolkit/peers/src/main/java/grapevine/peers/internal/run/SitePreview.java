@@ -2,6 +2,7 @@ package grapevine.peers.internal.run;
 
 import grapevine.lab.peers.PeerSetup;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -73,7 +74,7 @@ public final class SitePreview {
                     + number(forecast.samplingRate()) + ".");
         if (plan.ownData())
             lines.add("Epsilon is for adding or removing one row or image, unless that was also in the plan's sample.");
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 
     /** What epsilon does not cover, and whether the limit ends the plan early. */

@@ -31,6 +31,7 @@ final class Inbox {
         return waiting.get() < Math.max(LEAST_ROOM, limit);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     void add(Connection from, Frame frame) {
         if (from != source) {
             if (source != null) source.close(); // a neighbour sends on one connection until it gives that up

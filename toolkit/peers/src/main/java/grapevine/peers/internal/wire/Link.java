@@ -68,6 +68,7 @@ final class Link {
         if (current != null && current.isClosed()) choose();
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void add(Connection connection) {
         connections.removeIf(Connection::isClosed);
         if (connections.size() == MOST_CONNECTIONS)

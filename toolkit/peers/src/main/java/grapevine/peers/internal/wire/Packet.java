@@ -181,27 +181,27 @@ final class Packet {
     }
 
     private static NDArray array(Part part, NDArray like) {
-        switch (part.type) {
+        return switch (part.type) {
             case FLOAT32 -> {
                 float[] numbers = new float[part.width];
                 part.numbers.asFloatBuffer().get(numbers);
-                return like.getManager().create(numbers, like.getShape());
+                yield like.getManager().create(numbers, like.getShape());
             }
             case FLOAT64 -> {
                 double[] numbers = new double[part.width];
                 part.numbers.asDoubleBuffer().get(numbers);
-                return like.getManager().create(numbers, like.getShape());
+                yield like.getManager().create(numbers, like.getShape());
             }
             case INT32 -> {
                 int[] numbers = new int[part.width];
                 part.numbers.asIntBuffer().get(numbers);
-                return like.getManager().create(numbers, like.getShape());
+                yield like.getManager().create(numbers, like.getShape());
             }
             default -> {
                 long[] numbers = new long[part.width];
                 part.numbers.asLongBuffer().get(numbers);
-                return like.getManager().create(numbers, like.getShape());
+                yield like.getManager().create(numbers, like.getShape());
             }
-        }
+        };
     }
 }

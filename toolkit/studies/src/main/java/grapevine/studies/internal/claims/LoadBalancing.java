@@ -72,7 +72,7 @@ final class LoadBalancing {
                 .control(contender("no balancing", "0", ".learningRate(rate)", none::learningRate)
                         .rates(none.learningRate() / 3, none.learningRate(), none.learningRate() * 3))
                 .floor(Contender.of(
-                        "the most frequent class", "the most frequent class of " + name(), (unused, seed, heldOut) -> {
+                        "the most frequent class", "the most frequent class of " + name(), (_, seed, heldOut) -> {
                             Dataset set = split(heldOut);
                             int most = IntStream.range(0, set.classes().size())
                                     .reduce((a, b) -> share(set.train(), a) >= share(set.train(), b) ? a : b)
