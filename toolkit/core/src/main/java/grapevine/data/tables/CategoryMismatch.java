@@ -1,9 +1,9 @@
 package grapevine.data.tables;
 
+import java.util.TreeMap;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -167,8 +167,7 @@ public final class CategoryMismatch {
     /** Codes from 1 beside the same number of codes from 0, or -1, 1 beside 0, 1, all of them frequent. */
     private Map<Integer, Integer> shifted(Group group, Group usual) {
         Map<Integer, Integer> pairs = new LinkedHashMap<>();
-        if (!Stream.of(group, usual).allMatch(one -> areNumbers(one) && hasOnlyFrequentWords(one)))
-            return Collections.unmodifiableMap(pairs);
+        if (!Stream.of(group, usual).allMatch(one -> areNumbers(one) && hasOnlyFrequentWords(one))) return pairs;
         List<Integer> from = byValue(group), to = byValue(usual);
         String both = Stream.of(from, to)
                 .map(codes ->
@@ -176,20 +175,19 @@ public final class CategoryMismatch {
                 .sorted()
                 .collect(Collectors.joining(" "));
         if (!List.of("-11 01", "01 12", "012 123", "0123 1234", "01234 12345").contains(both)
-                || words.size() != from.size() + 1) return Collections.unmodifiableMap(pairs);
+                || words.size() != from.size() + 1) return pairs;
         if (!IntStream.range(0, counts.length)
-                .allMatch(site -> Arrays.stream(counts[site]).anyMatch(count -> count == 0)))
-            return Collections.unmodifiableMap(pairs);
+                .allMatch(site -> Arrays.stream(counts[site]).anyMatch(count -> count == 0))) return pairs;
         int shared = from.stream().filter(to::contains).findFirst().orElseThrow();
         if (means != null && !both.startsWith("-") && means.nearest(shared, group.sites, to, usual.sites) == shared)
-            return Collections.unmodifiableMap(pairs);
+            return pairs;
         double here = (double) group.counts[shared] / group.rows(),
                 there = (double) usual.counts[shared] / usual.rows();
         guessedOrder = !both.startsWith("-");
         if (means == null && both.equals("01 12") && (here - 0.5) * (there - 0.5) > FREQUENT) // 1 is as common in both
-        return Map.of(from.get(1 - from.indexOf(shared)), to.get(1 - to.indexOf(shared)));
+        return new TreeMap<>(Map.of(from.get(1 - from.indexOf(shared)), to.get(1 - to.indexOf(shared))));
         for (int k = 0; k < from.size(); k++) if (!from.get(k).equals(to.get(k))) pairs.put(from.get(k), to.get(k));
-        return Collections.unmodifiableMap(pairs);
+        return pairs;
     }
 
     private boolean hasOnlyFrequentWords(Group group) {
