@@ -58,12 +58,12 @@ sealed interface LaneCode {
 
         @Override
         public Type memoryType() {
-            return SEGMENT;
+            return LONG_TYPE;
         }
 
         @Override
         public void memory(Type owner) {
-            code.getField(owner, "segment", SEGMENT);
+            code.getField(owner, "address", LONG_TYPE);
         }
 
         @Override
@@ -88,8 +88,10 @@ sealed interface LaneCode {
         }
 
         private void inNativeOrder(Runnable address) {
+            code.getStatic(Type.getType(VectorApi.class), "ALL_MEMORY", SEGMENT);
             address.run();
             code.cast(INT_TYPE, LONG_TYPE);
+            code.math(GeneratorAdapter.ADD, LONG_TYPE);
             code.getStatic(ORDER, ByteOrder.nativeOrder().toString(), ORDER);
         }
 

@@ -26,13 +26,11 @@ public final class Matrix {
         final ByteBuffer bytes;
         final FloatBuffer floats;
         final long address;
-        final MemorySegment segment;
 
         Memory(ByteBuffer direct) {
             bytes = direct.order(ByteOrder.nativeOrder());
             floats = bytes.asFloatBuffer();
-            segment = MemorySegment.ofBuffer(bytes);
-            address = segment.address();
+            address = MemorySegment.ofBuffer(bytes).address();
         }
     }
 

@@ -1,5 +1,7 @@
 package grapevine.machine.vector;
 
+import java.lang.foreign.MemorySegment;
+
 /**
  * The JDK's incubating Vector API. Only generated code names it, so the toolkit compiles and runs without it.
  *
@@ -9,6 +11,10 @@ package grapevine.machine.vector;
  */
 final class VectorApi {
     private static final String MODULE = "jdk.incubator.vector";
+
+    /** Java checks nothing but the sign of an address in it. A {@link Matrix} has been checked already. */
+    @SuppressWarnings("restricted")
+    static final MemorySegment ALL_MEMORY = MemorySegment.NULL.reinterpret(Long.MAX_VALUE);
 
     private static final int LANES = load(); // 0 without the module
 
