@@ -22,6 +22,7 @@ from xml.etree import ElementTree
 from classfile import ClassFile, read_class
 from tools import MODULES, SHORT_JVM, jdk, libraries, maven, reactor
 
+RELEASE = ".//{*}maven.compiler.release"
 STALE = ""  # in a record, instead of the digest of a source that has to be compiled again
 
 
@@ -175,7 +176,8 @@ def _javac(folder: Folder, sources: Sequence[Path]) -> dict[Path, bytes]:
         return {}
     pom = ElementTree.parse(folder.root / "pom.xml")
     options = [str(option.text) for option in pom.findall(".//{*}compilerArgs/{*}arg")]
-    options += ["--release", str(pom.findtext(".//{*}maven.compiler.release")), "-g", "-parameters", "-proc:none", "-encoding", "UTF-8"]
+    own = ElementTree.parse(folder.home / "pom.xml").findtext(RELEASE)
+    options += ["--release", str(own or pom.findtext(RELEASE)), "-g", "-parameters", "-proc:none", "-encoding", "UTF-8"]
     jars = [jar for jar in libraries(folder.home).split(os.pathsep) if Path(jar).parent.name != "target"]  # not of modules
     class_path = os.pathsep.join([*(str(used.classes) for used in [folder, *folder.upstream()] if used.classes.exists()), *jars])
     with tempfile.TemporaryDirectory() as output:

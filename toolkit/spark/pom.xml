@@ -13,6 +13,8 @@
   <description>Sweeps on Apache Spark</description>
 
   <properties>
+    <!-- Workers load this module first. With a Java that is too old for it, Spark would restart them forever, and not say why. -->
+    <maven.compiler.release>17</maven.compiler.release>
     <spark.version>4.3.0</spark.version> <!-- also in SparkModule, docs/how-to/clusters.md and the notebook large.ipynb -->
   </properties>
 

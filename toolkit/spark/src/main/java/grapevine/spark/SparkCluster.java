@@ -1,6 +1,7 @@
 package grapevine.spark;
 
 import grapevine.Cluster;
+import grapevine.lab.code.JavaNeeds;
 import grapevine.lab.store.JobParcel;
 import java.nio.file.Path;
 import java.util.AbstractMap.SimpleImmutableEntry;
@@ -69,6 +70,9 @@ public final class SparkCluster implements Cluster {
         boolean answered = false;
         while (!answered) answered = done(spark, asking);
         int java = answers.value().stream().mapToInt(Entry::getValue).min().orElseThrow();
+        if (java < JavaNeeds.OLDEST)
+            throw new IllegalArgumentException("on(cluster) needs Java " + JavaNeeds.OLDEST
+                    + " or later on the workers, got " + java + "; install it there and set JAVA_HOME");
         if (!Settings.sendsJars(master)) return java;
         for (String jar : Settings.jars()) spark.addJar(Path.of(jar).toUri().toString());
         for (String platform :
@@ -108,10 +112,6 @@ public final class SparkCluster implements Cluster {
                 throw new IllegalStateException(
                         "Cluster.spark(master) needs a Spark master that answers and can start processes, got "
                                 + master,
-                        e);
-            if (e.getCause().getMessage().contains(UnsupportedClassVersionError.class.getName()))
-                throw new IllegalStateException(
-                        "on(cluster) needs Java 25 or later on the workers, got an older one; install it there and set JAVA_HOME",
                         e);
             throw new IllegalStateException(
                     "on(cluster) needs processes that survive a run, got \""

@@ -77,7 +77,7 @@ class StandaloneClusterTest {
     @Test
     void workersWithAnOlderJavaAreRefused() throws Exception {
         String said = finish(1, "driver", THIS_JDK, getClass().getName(), startCluster(jdk(17), 1));
-        assertTrue(said.contains("on(cluster) needs Java 25 or later on the workers, got an older one"), said);
+        assertTrue(said.contains("on(cluster) needs Java 25 or later on the workers, got 17"), said);
     }
 
     @Test

@@ -26,7 +26,10 @@ import org.objectweb.asm.commons.Remapper;
  * @param uses phrases such as "Mine.round uses List.getFirst", each with the first version that allows it
  */
 public record JavaNeeds(Map<String, Integer> uses) {
-    private static final int OLDEST = 25, MOST_NAMED = 5;
+    /** The version for which the toolkit is compiled. */
+    public static final int OLDEST = 25;
+
+    private static final int MOST_NAMED = 5;
 
     /** A reference in the code of a user to a class, or to one of its members. */
     private record Use(String user, String owner, String name, String descriptor) {

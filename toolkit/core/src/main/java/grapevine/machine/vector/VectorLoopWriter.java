@@ -40,6 +40,9 @@ final class VectorLoopWriter {
             Method.getMethod("void run(int, " + MATRIX.getClassName() + "[], float[][], int)");
     private static final int ROWS = 0, OPERANDS = 1, SCALARS = 2, FIRST = 3; // its arguments
 
+    /** No constant, since Java's compiler would drop a product with it, which turns denormal numbers into zero. */
+    static float one = 1;
+
     private final List<Instruction> instructions;
     private final GeneratorAdapter code;
 
@@ -188,6 +191,10 @@ final class VectorLoopWriter {
     }
 
     private void push(Scalar scalar, int row) {
+        if (scalar.equals(Scalar.ONE)) {
+            code.getStatic(Type.getType(VectorLoopWriter.class), "one", FLOAT_TYPE);
+            return;
+        }
         if (scalar.argument() < 0) {
             code.push(scalar.constant());
             return;
