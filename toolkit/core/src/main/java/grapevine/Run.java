@@ -252,7 +252,8 @@ public final class Run extends Facade<LiveRun> implements AutoCloseable, Drawabl
     /** Measures a metric once, now, without adding it to the history: one row per client. */
     public Table measure(Metric metric) {
         Arguments.required("measure", metric);
-        return read(runner -> ClientTable.numbered(Tables.measured(runner.loop.measure(metric)), runner.loop));
+        return read(
+                runner -> ClientTable.numbered(Tables.measured(runner.loop.measureEveryClient(metric)), runner.loop));
     }
 
     /** The current mean accuracy of the clients' models on all test examples, in [0, 1]. */
@@ -285,8 +286,7 @@ public final class Run extends Facade<LiveRun> implements AutoCloseable, Drawabl
     /**
      * A row for each client: its examples and neighbours, whether it attacks or is absent, and its current scores.
      *
-     * <p>It has scores for at most 100 clients, and none for attackers. For that reason, {@code film} and {@code
-     * trajectories} need a run without attackers.
+     * <p>It has no scores for attackers. For that reason, {@code film} and {@code trajectories} need a run without them.
      */
     public Table clients() {
         return read(

@@ -1,5 +1,6 @@
 package grapevine;
 
+import static grapevine.fixtures.Refusals.refusal;
 import static grapevine.fixtures.StandardError.warningsOf;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -195,10 +196,15 @@ class ExactTargetsTest {
                             .intColumn(TARGET + ", rounds between measurements")
                             .get(0));
             assertEquals(COARSE, subtitle(results.plot("algorithm", TARGET).chart()));
-            assertEquals(
-                    List.of(TARGET + " is approximate: " + COARSE + "."),
-                    warningsOf(() -> assertArrayEquals(new double[] {10}, results.values(SGD, TARGET))));
         }
+        assertEquals(
+                List.of(),
+                warningsOf(() -> assertArrayEquals(
+                                new double[] {10}, chosen.run(20).values(SGD, TARGET)))
+                        .stream()
+                        .filter(line -> line.contains(TARGET))
+                        .toList());
+        assertTrue(refusal(() -> SWEEP.reuse(file).run(20).values(SGD, TARGET)).contains("got one that was published"));
         Results tuned = chosen.rates(0.1, 0.5, 1.9).lowest(TARGET).run(20);
         for (Chart chart : List.of(
                 tuned.tuning(),
@@ -209,7 +215,7 @@ class ExactTargetsTest {
                 tuned.table("error").name());
 
         Run run = HALVING.evaluateEvery(5).run(20);
-        assertEquals(List.of(TARGET + " is approximate: " + COARSE + "."), warningsOf(() -> run.value(TARGET)));
+        assertEquals(List.of(), warningsOf(() -> assertEquals(10, run.value(TARGET))));
         assertEquals(COARSE, subtitle(run.chart(TARGET)));
         assertEquals(COARSE, subtitle(Curves.of(Map.of("run", HALVING.run(20).history()), TARGET, "rounds")));
         assertTrue(warningsOf(() -> HALVING.evaluateEvery(5).until(new MetricBelow("error", 1e-4)))
@@ -224,8 +230,9 @@ class ExactTargetsTest {
         Run run = HALVING.metric(x).run(20);
         shift[0] = 0.5;
         assertEquals(
-                List.of("rounds until x >= 0.99 is approximate: " + COARSE + "."),
-                warningsOf(() -> assertEquals(10, run.value("rounds until x >= 0.99"))));
+                "\"rounds until x >= 0.99\" needs a run that can be repeated to find its round, got one that was published"
+                        + " or whose code has changed; run it again, in a sweep with keep(metric)",
+                refusal(() -> run.value("rounds until x >= 0.99")));
     }
 
     @Test

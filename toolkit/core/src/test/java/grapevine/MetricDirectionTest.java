@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.ndarray.NDArray;
+import grapevine.charts.Curves;
 import grapevine.charts.figure.StrictJson;
 import grapevine.charts.figure.Words;
 import grapevine.charts.json.JsonNode;
-import grapevine.core.Metric;
+import grapevine.core.History;
+import grapevine.core.Measurement;
 import grapevine.core.Task;
 import grapevine.fixtures.WrappedTask;
 import grapevine.tasks.Quadratic;
@@ -88,14 +90,8 @@ class MetricDirectionTest {
 
     @Test
     void aScoreInPercentKeepsItsAxis() {
-        try (Run run = Experiment.ring(3)
-                .consensusOnly()
-                .metric(Metric.of("recall", now -> 80))
-                .run(0)) {
-            assertTrue(StrictJson.read(run.chart("recall").json())
-                            .at("/layout/yaxis/range/1")
-                            .asDouble()
-                    >= 80);
-        }
+        History percent = new History(List.of(new Measurement(0, 0, 0, 0, Map.of("recall", new double[] {80}))));
+        String json = Curves.of(Map.of("own task", percent), "recall", "rounds").json();
+        assertTrue(StrictJson.read(json).at("/layout/yaxis/range/1").asDouble() >= 80);
     }
 }

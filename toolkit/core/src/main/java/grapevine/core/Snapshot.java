@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.DoubleStream;
@@ -38,6 +39,8 @@ public final class Snapshot {
     private Supplier<Map<String, double[]>> traffic = Map::of;
     private Supplier<Map<String, Supplier<NDArray>>> memory = Map::of;
     private int round;
+    private boolean everyClient; // whether all are tested, however many
+    private boolean sampled; // whether a metric has used a sample of them
     private RandomStreams streams = new RandomStreams(0);
     private NDArray sharedModels;
     private double sharedDisagreement = Double.NaN;
@@ -108,6 +111,7 @@ public final class Snapshot {
         all.traffic = traffic;
         all.memory = memory;
         all.round = round;
+        all.everyClient = everyClient;
         all.streams = streams;
         return all;
     }
@@ -132,6 +136,14 @@ public final class Snapshot {
     public Snapshot withMemory(Supplier<Map<String, Supplier<NDArray>>> arrays) {
         Snapshot copy = withTraffic(traffic);
         copy.memory = arrays;
+        return copy;
+    }
+
+    /** A copy that tests all clients, also if {@linkplain Task#tested that takes long}. */
+    public Snapshot withEveryClient() {
+        Snapshot copy = withTraffic(traffic);
+        if (survivors != this) copy.survivors = survivors.withEveryClient();
+        copy.everyClient = true;
         return copy;
     }
 
@@ -282,63 +294,106 @@ public final class Snapshot {
         return sharedDisagreement;
     }
 
-    /** The task's scores of each client's model, or of a random sample if testing all {@linkplain Task#tested takes long}. */
+    /** The task's scores of each client's model. A curve takes a random sample if testing all {@linkplain Task#tested takes long}. */
     public Map<String, double[]> clientScores() {
-        if (survivors != this && models().size(0) > task.tested()) return survivors.clientScores();
-        if (clientScores == null && Shiftable.isShifted(task)) clientScores = shiftedScores(testedAsUsed());
-        if (clientScores == null)
-            clientScores = !task.statistics().perClient() && equalModels()
-                    ? repeated(meanScores())
-                    : task().evaluate(testedAsUsed());
+        if (survivors != this && models().size(0) > mostTested()) return survivors.clientScores();
+        if (clientScores != null) return clientScores;
+        if (Shiftable.isShifted(task)) clientScores = scoreClients(((Shiftable) task)::evaluateFor);
+        else if (!task.statistics().perClient() && equalModels()) clientScores = repeated(meanScores());
+        else clientScores = scoreClients((X, _) -> task.evaluate(X));
         return clientScores;
     }
 
-    private NDArray testedAsUsed() {
-        return task.statistics()
-                .append(
-                        testedModels(),
-                        Arrays.stream(testedRows()).map(this::client).toArray());
+    /**
+     * The scores of the {@linkplain #testedRows tested} clients' models. Of many clients, only some are read at a time.
+     *
+     * @param scorer gets models as they are {@linkplain #usedBy used} and their clients, and gives a number for each
+     */
+    public Map<String, double[]> scoreClients(BiFunction<NDArray, int[], Map<String, double[]>> scorer) {
+        int[] rows = sampleRows();
+        if (models().size(0) <= task.tested()) return scoreRows(models(), rows, scorer);
+        if (!Shiftable.isShifted(task) && !task.statistics().perClient() && Windows.equalRows(models()))
+            return repeated(scoreRows(new int[] {0}, scorer));
+        sampled |= rows.length < models().size(0);
+        Map<String, double[]> scores = new LinkedHashMap<>();
+        for (int from = 0; from < rows.length; from += task.tested()) {
+            int[] some = Arrays.copyOfRange(rows, from, Math.min(rows.length, from + task.tested()));
+            for (var score : scoreRows(some, scorer).entrySet()) {
+                double[] all = scores.computeIfAbsent(score.getKey(), _ -> new double[rows.length]);
+                System.arraycopy(score.getValue(), 0, all, from, some.length);
+            }
+        }
+        return scores;
     }
 
-    private Map<String, double[]> shiftedScores(NDArray X) {
-        return ((Shiftable) task)
-                .evaluateFor(X, Arrays.stream(testedRows()).map(this::client).toArray());
+    private Map<String, double[]> scoreRows(int[] rows, BiFunction<NDArray, int[], Map<String, double[]>> scorer) {
+        try (NDManager scope = models().getManager().newSubManager()) {
+            return scoreRows(read(rows, scope), rows, scorer);
+        }
+    }
+
+    private Map<String, double[]> scoreRows(
+            NDArray X, int[] rows, BiFunction<NDArray, int[], Map<String, double[]>> scorer) {
+        int[] some = Arrays.stream(rows).map(this::client).toArray();
+        return scorer.apply(task.statistics().append(X, some), some);
+    }
+
+    private NDArray read(int[] rows, NDManager owner) {
+        NDArray some =
+                SparseRows.of(models()).map(X -> X.read(rows, owner)).orElseGet(() -> models().get(owner.create(rows)));
+        some.attach(owner);
+        return some;
     }
 
     /** The scores of one model for each client that is tested. */
     private Map<String, double[]> repeated(Map<String, double[]> scores) {
-        long tested = Math.min(models().getShape().get(0), task().tested());
+        long tested = Math.min(models().size(0), mostTested());
         Map<String, double[]> repeated = new LinkedHashMap<>();
         scores.forEach((name, one) -> repeated.put(
                 name, DoubleStream.generate(() -> one[0]).limit(tested).toArray()));
         return repeated;
     }
 
+    private int mostTested() {
+        return everyClient ? Integer.MAX_VALUE : task.tested();
+    }
+
     /** The models behind {@link #clientScores}: X, or a sample of its rows. */
     public NDArray testedModels() {
-        if (models().size(0) <= task().tested()) return models();
-        NDManager manager = models().getManager();
-        return SparseRows.of(models()).map(X -> X.read(testedRows(), manager)).orElseGet(() -> models().get(
-                        manager.create(testedRows())));
+        return models().size(0) <= mostTested() ? models() : read(testedRows(), models().getManager());
     }
 
     /** The rows of X that {@link #testedModels} has. */
     public int[] testedRows() {
-        int n = (int) models().getShape().get(0), most = task().tested();
-        if (n <= most) return IntStream.range(0, n).toArray();
+        int[] rows = sampleRows();
+        sampled |= rows.length < models().size(0);
+        return rows;
+    }
+
+    private int[] sampleRows() {
+        int n = (int) models().size(0);
+        if (n <= mostTested()) return IntStream.range(0, n).toArray();
         if (survivors != this)
-            return Arrays.stream(survivors.testedRows())
+            return Arrays.stream(survivors.sampleRows())
                     .map(survivors::client)
                     .map(client -> clients == null ? client : Arrays.binarySearch(clients, client))
                     .toArray();
-        return TestedClients.among(n, most);
+        return TestedClients.among(n, mostTested());
+    }
+
+    /** Whether a metric has left out clients that count, and whose scores may differ. */
+    public boolean hasSampledClients() {
+        return survivors.sampled;
     }
 
     /** The task's scores of the mean model. */
     public Map<String, double[]> meanScores() {
         if (survivors != this) return survivors.meanScores();
         if (meanScores == null && Shiftable.isShifted(task)) {
-            meanScores = shiftedScores(meanModel());
+            meanScores = ((Shiftable) task)
+                    .evaluateFor(
+                            meanModel(),
+                            Arrays.stream(testedRows()).map(this::client).toArray());
             meanScores.replaceAll(
                     (name, each) -> new double[] {Arrays.stream(each).average().orElseThrow()});
         }

@@ -164,8 +164,8 @@ public interface Task extends AutoCloseable {
     }
 
     /**
-     * How many clients are tested when a run is measured: testing a model can take longer than a hundred rounds of
-     * learning. If these are not all, they are drawn once, the same in all runs.
+     * How many clients are tested for a run's history: testing a model can take longer than a hundred rounds of
+     * learning. If these are not all, they are drawn once, the same in all runs. A final number covers all clients.
      */
     default int tested() {
         return clients();

@@ -65,19 +65,21 @@ public record ClassificationScores(Average average, String positive) implements 
     @Override
     public Map<String, double[]> measure(Snapshot snapshot) {
         Classifier task = (Classifier) snapshot.task();
-        NDArray models = snapshot.testedModels();
-        int[] rows = snapshot.testedRows();
-        int n = rows.length;
+        Map<String, double[]> values = snapshot.scoreClients((models, clients) -> scores(task, models, clients.length));
+        if (MixedArchitectures.in(task)) return values;
+        double[] mean = scores(task, snapshot.meanModel());
+        for (int k = 0; k < mean.length; k++) values.put(MeanModelScores.name(NAMES.get(k)), new double[] {mean[k]});
+        return values;
+    }
+
+    private Map<String, double[]> scores(Classifier task, NDArray models, int n) {
         Map<String, double[]> values = new LinkedHashMap<>();
         for (String name : NAMES) values.put(name, new double[n]);
         for (int i = 0; i < n; i++)
             try (NDArray model = models.get(new NDIndex().addSliceDim(i, i + 1L))) {
-                double[] scores = scores(task, snapshot.usedBy(rows[i], model));
+                double[] scores = scores(task, model);
                 for (int k = 0; k < scores.length; k++) values.get(NAMES.get(k))[i] = scores[k];
             }
-        if (MixedArchitectures.in(task)) return values;
-        double[] mean = scores(task, snapshot.meanModel());
-        for (int k = 0; k < mean.length; k++) values.put(MeanModelScores.name(NAMES.get(k)), new double[] {mean[k]});
         return values;
     }
 

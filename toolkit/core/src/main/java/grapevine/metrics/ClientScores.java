@@ -7,7 +7,7 @@ import java.util.Map;
 /**
  * The task's scores of each client's own model, such as {@code accuracy} and {@code loss}: one number per client.
  *
- * <p>If there are {@linkplain grapevine.core.Task#tested too many clients to test}, those of a random sample.
+ * <p>If there are {@linkplain grapevine.core.Task#tested too many clients to test}, curves have those of a random sample.
  */
 public record ClientScores() implements Metric {
     @Override

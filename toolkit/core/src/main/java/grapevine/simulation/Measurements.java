@@ -9,16 +9,15 @@ import grapevine.core.Snapshot;
 import grapevine.core.evaluation.TestSample;
 import grapevine.core.measures.CrashedClients;
 import grapevine.core.measures.MetricTable;
-import grapevine.core.text.ColumnNames;
 import grapevine.simulation.plan.RunPlan;
 import grapevine.simulation.rounds.Draws;
 import grapevine.simulation.rounds.Execution;
+import grapevine.simulation.rounds.MetricNames;
 import grapevine.simulation.rounds.MetricValues;
 import grapevine.simulation.rounds.ProtocolRounds;
 import grapevine.simulation.rounds.Snapshots;
 import grapevine.simulation.rounds.Survivors;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,14 +29,21 @@ final class Measurements {
     private final RunPlan plan;
     private final Execution<?> execution;
     private final Draws draws;
-    private final Set<String> checkedNames = new HashSet<>();
+    final MetricNames names = new MetricNames();
     private final MetricValues metricValues = new MetricValues();
     private final Map<String, Boolean> testing = new HashMap<>(); // whether a metric counts as testing
     private AppendOnlyList<Measurement> history = new AppendOnlyList<>();
     private Measurement latest; // null until it is asked for
-    private Measurement full; // the same on the whole test set
+    private Measurement full; // the same for all clients, on the whole test set
     double seconds; // of all rounds
     double testingSeconds, otherSeconds; // since the simulation was created
+
+    /** Why the clients are measured. Only a final number tests all of them, however many they are. */
+    enum Purpose {
+        CURVE,
+        FINAL,
+        VIEW
+    }
 
     Measurements(Plan chosen, Execution<?> execution, Draws draws) {
         this.chosen = chosen;
@@ -91,7 +97,7 @@ final class Measurements {
         full = null;
         try {
             int sample = TestSample.use(plan.task(), true);
-            Map<String, double[]> values = measureAll(true);
+            Map<String, double[]> values = measureAll(Purpose.CURVE);
             if (sample > 0) values.put(TestSample.SIZE, new double[] {sample});
             latest = measurement(values);
         } finally {
@@ -101,13 +107,17 @@ final class Measurements {
     }
 
     Measurement latestFull() {
-        if (!TestSample.usedIn(latest())) return latest;
-        if (full == null) full = measurement(measureAll(false));
+        return TestSample.usedIn(latest()) ? latestOfEveryClient() : latest;
+    }
+
+    Measurement latestOfEveryClient() {
+        if (!TestSample.usedIn(latest()) && plan.honest().length <= plan.task().tested()) return latest;
+        if (full == null) full = measurement(measureAll(Purpose.FINAL));
         return full;
     }
 
     private Measurement measurement(Map<String, double[]> values) {
-        if (checkedNames.addAll(values.keySet())) ColumnNames.checkMetrics(values);
+
         CrashedClients crashed = crashed();
         return new Measurement(
                 execution.round(),
@@ -136,9 +146,9 @@ final class Measurements {
                 && Survivors.crashed(plan, row.round(), row.time()) != null;
     }
 
-    private Map<String, double[]> measureAll(boolean timed) {
-        Map<String, double[]> values = measure(chosen.observation().metric(), timed);
-        execution.ledger().ifPresent(spent -> values.putAll(measure(List.of(spent), timed)));
+    private Map<String, double[]> measureAll(Purpose purpose) {
+        Map<String, double[]> values = measure(chosen.observation().metric(), purpose);
+        execution.ledger().ifPresent(spent -> values.putAll(measure(List.of(spent), purpose)));
         if (plan.mixing().graphs() instanceof ProtocolRounds protocol)
             values.putAll(protocol.measure(execution.round(), execution.traffic().bytes));
         execution.clock().measure(execution.round()).forEach(values::putIfAbsent);
@@ -153,20 +163,24 @@ final class Measurements {
                 new Snapshots<>(execution).of(draws.all(), Survivors.among(plan.honest(), crashed)));
     }
 
-    Map<String, double[]> measure(List<Metric> metrics, boolean timed) {
+    Map<String, double[]> measure(List<Metric> metrics, Purpose purpose) {
         Map<String, double[]> values = new LinkedHashMap<>();
         execution.reading(scope -> {
             draws.lend(scope);
             try {
-                Snapshot snapshot = snapshot();
+                Snapshot snapshot = purpose == Purpose.FINAL ? snapshot().withEveryClient() : snapshot();
                 new Snapshots<>(execution).poolStatistics(snapshot.survivors());
                 metrics.forEach(metric -> metric.check(snapshot));
                 execution.alone(() -> metrics.forEach(metric -> {
                     long start = System.nanoTime();
                     Map<String, double[]> measured = metricValues.measure(metric, snapshot);
                     values.putAll(measured);
-                    if (timed) count((System.nanoTime() - start) * 1e-9, measured.keySet());
+                    if (purpose != Purpose.CURVE) return;
+                    count((System.nanoTime() - start) * 1e-9, measured.keySet());
+                    names.add(metric, measured);
                 }));
+                if (purpose == Purpose.CURVE && snapshot.hasSampledClients())
+                    values.put(TestSample.CLIENTS, new double[] {plan.task().tested()});
             } finally {
                 draws.takeBack();
             }

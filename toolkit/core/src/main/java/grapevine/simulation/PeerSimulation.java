@@ -58,6 +58,7 @@ public final class PeerSimulation implements AutoCloseable {
             PeerRules.check(plan.forRun());
             simulation.execution().traffic().forgetClients();
             simulation.checkMetrics();
+            simulation.checkNamesOf(metric -> true);
         } catch (IllegalArgumentException refused) {
             simulation.close();
             throw refused;

@@ -302,10 +302,21 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
         return measurements.latest();
     }
 
-    /** The current measurement on the whole test set. */
+    /** The current measurement, without any sample. Clients that all have one model may have fewer numbers. */
     public Measurement latestFull() {
         requireOpen();
         return measurements.latestFull();
+    }
+
+    /** As {@link #latestFull}, but always with a number for each honest client. */
+    public Measurement latestOfEveryClient() {
+        requireOpen();
+        return measurements.latestOfEveryClient();
+    }
+
+    /** Refuses these metrics if a name of theirs is taken, as soon as they have been measured. */
+    public void checkNamesOf(Predicate<Metric> metrics) {
+        measurements.names.check(metrics);
     }
 
     /** The measurements that were due, without a new one. */
@@ -338,7 +349,13 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
     @Override
     public Map<String, double[]> measure(Metric metric) {
         requireOpen();
-        return measurements.measure(List.of(metric), false);
+        return measurements.measure(List.of(metric), Measurements.Purpose.VIEW);
+    }
+
+    /** As {@link #measure}, but never on a sample of the clients. */
+    public Map<String, double[]> measureEveryClient(Metric metric) {
+        requireOpen();
+        return measurements.measure(List.of(metric), Measurements.Purpose.FINAL);
     }
 
     /** The models of each round that is kept as a draw, the oldest first, shape (draws, n, d). */

@@ -63,7 +63,7 @@ abstract sealed class BlockTask extends DataTask implements PassTask, CommonStar
     private final BlockArchitecture architecture;
     final NeededOutputs needed;
     final Loss meanLoss;
-    private FurtherNetworks further; // an attack's goal shares those of its task
+    private final FurtherNetworks further;
     private Layout layout;
     private StatisticsEstimator statistics;
     private Supplier<IntStream> pooled = () -> IntStream.range(0, clients());
@@ -104,11 +104,6 @@ abstract sealed class BlockTask extends DataTask implements PassTask, CommonStar
     @Override
     public final TaskNetworks networks() {
         return further;
-    }
-
-    /** Tests clients with the networks and the rule of another task. */
-    final void testAs(BlockTask other) {
-        further = other.further;
     }
 
     @Override

@@ -9,8 +9,10 @@ import grapevine.core.Batch;
 import grapevine.core.Classifier;
 import grapevine.core.traits.TimedPoisoning;
 import grapevine.data.Dataset;
+import grapevine.data.Poisoning;
 import grapevine.data.Samples;
 import grapevine.data.labels.LabelSpace;
+import grapevine.data.sampling.StratifiedSample;
 import grapevine.tasks.blocks.RowParameters;
 import grapevine.tasks.blocks.TaskLosses;
 import grapevine.tasks.internal.network.NeededOutputs;
@@ -28,7 +30,7 @@ import java.util.stream.IntStream;
  * Scores: {@code accuracy} in [0, 1] and {@code loss}, both on the test examples.
  */
 public final class Classification extends ScoredTask implements Classifier, TimedPoisoning {
-    private Classification wanted;
+    private Samples wanted; // the test examples as attackers want them answered; null: none
     private Dataset poisoned; // null: the examples are the same in all rounds
     private boolean attacking;
 
@@ -62,30 +64,27 @@ public final class Classification extends ScoredTask implements Classifier, Time
         return data;
     }
 
-    /** The same task with one more score: how often models give the answer that attackers want. */
-    public Classification attacked(Classification goal) {
-        wanted = goal;
-        if (goal != null) goal.testAs(this);
-        return this;
+    /** Adds the score {@code attackSuccess}, unless it has it: how often models give the answer that these attackers want. */
+    public void measureSuccessOf(Poisoning attack) {
+        if (wanted == null)
+            wanted = data.with(data.train(), attack.wanted(data)).test();
     }
 
     @Override
     public Map<String, double[]> evaluate(NDArray X) {
         NDArray models = withStatistics(X);
         Map<String, double[]> scores = super.evaluate(models);
-        if (wanted != null) scores.put("attackSuccess", wanted.evaluate(models).get("accuracy"));
+        if (wanted != null)
+            scores.put("attackSuccess", evaluate(models, testedGoal()).get("accuracy"));
         return scores;
     }
 
-    @Override
-    ScoredTask attackGoal() {
-        return wanted;
-    }
-
-    @Override
-    public void close() {
-        if (wanted != null) wanted.close();
-        super.close();
+    /** The wanted answers, or a sample of them that is as large as the test sample in use. */
+    private Samples testedGoal() {
+        int size = testedData().test().size();
+        return size < Math.min(testSize(), wanted.size())
+                ? wanted.at(StratifiedSample.positions(wanted.labels(), size))
+                : wanted;
     }
 
     @Override
@@ -178,10 +177,10 @@ public final class Classification extends ScoredTask implements Classifier, Time
         return data.classes();
     }
 
-    /** As {@link #attacked(Classification)}, with the data for the rounds of a timed attack; null if it is not timed. */
-    public Classification attacked(Classification goal, Dataset examples) {
+    /** The same task, which trains on these data in the rounds of a timed attack. */
+    public Classification poisonedAtTimes(Dataset examples) {
         poisoned = examples;
-        return attacked(goal);
+        return this;
     }
 
     @Override

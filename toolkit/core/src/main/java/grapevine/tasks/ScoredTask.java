@@ -103,11 +103,6 @@ abstract sealed class ScoredTask extends BlockTask
                 .toArray();
     }
 
-    /** The task on whose test examples an attack's success is measured; null: none. */
-    ScoredTask attackGoal() {
-        return null;
-    }
-
     @Override
     public final int testSize() {
         return data.test().size();
@@ -120,15 +115,23 @@ abstract sealed class ScoredTask extends BlockTask
 
     @Override
     public final void drawTestSample(int examples) {
-        if (examples >= testSize()) return;
-        int[] positions = StratifiedSample.positions(data.test().labels(), examples);
-        sample = new TestSet(data.with(data.train(), data.test().at(positions)), positions);
-        if (attackGoal() != null) attackGoal().drawTestSample(examples);
+        sample = examples >= testSize()
+                ? all
+                : testSet(StratifiedSample.positions(data.test().labels(), examples));
+    }
+
+    @Override
+    public final void spreadTestSample(int examples) {
+        sample = examples >= testSize() ? all : testSet(TestSample.evenlySpaced(testSize(), examples));
+    }
+
+    private TestSet testSet(int[] positions) {
+        return new TestSet(data.with(data.train(), data.test().at(positions)), positions);
     }
 
     @Override
     public final int useTestSample(boolean use) {
-        if (attackGoal() != null) attackGoal().useTestSample(use);
+
         tests = use ? sample : all;
         return tests == all ? 0 : tests.positions.length;
     }

@@ -53,7 +53,7 @@ import java.util.function.Supplier;
  * @param targets the linear layers W that have adapters, of q_proj, k_proj, v_proj, o_proj, gate_proj, up_proj, down_proj;
  *     for GPT-2, of c_attn, c_proj, c_fc
  * @param context the tokens of one example, >= 1
- * @param testTokens about how many tokens of the test texts are scored, >= 1
+ * @param testTokens about how many tokens of the test texts are scored for curves, >= 1; final numbers use all
  */
 public record Lora(
         PretrainedModel model, int rank, double alpha, int layers, List<String> targets, int context, int testTokens)
@@ -128,7 +128,7 @@ public record Lora(
         return with(Lora::context).to(tokens);
     }
 
-    /** Scores this many tokens of the test texts, or all if they have fewer. */
+    /** Measures curves on this many tokens of the test texts. {@code run.value("perplexity")} always uses all. */
     public Lora testTokens(int tokens) {
         return with(Lora::testTokens).to(tokens);
     }
@@ -187,6 +187,12 @@ public record Lora(
      */
     @Override
     public Source encode(Source data) {
-        return new TokenSource.TestSample(TokenSource.of(data, model, context), Math.max(1, testTokens / context));
+        return TokenSource.of(data, model, context);
+    }
+
+    /** The passages that {@link #testTokens} fill, and at least one. */
+    @Override
+    public int curveExamples() {
+        return Math.max(1, testTokens / context);
     }
 }

@@ -1,9 +1,7 @@
 package grapevine.pretrained;
 
-import grapevine.base.Notice;
 import grapevine.base.stored.Persistent;
 import grapevine.data.Dataset;
-import grapevine.data.Derived;
 import grapevine.data.Partition;
 import grapevine.data.Source;
 import grapevine.data.TextSource;
@@ -16,8 +14,6 @@ import grapevine.pretrained.internal.files.Tokenizer;
 import grapevine.pretrained.language.DecoderConfig;
 import grapevine.tasks.transformer.Passages;
 import java.util.List;
-import java.util.Locale;
-import java.util.stream.IntStream;
 
 /** Texts as passages of a language model's tokens. */
 @Persistent("saved runs, pictures, sweep keys and job files")
@@ -50,25 +46,5 @@ record TokenSource(TextSource texts, PretrainedModel model, int context) impleme
     @Override
     public Partition partition() {
         return texts.partition();
-    }
-
-    /** Keeps at most this many test passages, evenly spaced, and so from all clients and classes, and says so. */
-    record TestSample(Source source, int passages) implements Derived {
-        @Override
-        public Dataset change(Dataset all) {
-            int size = all.test().size(), kept = Math.min(passages, size);
-            int tokens = all.test().width() - 1;
-            if (kept < size)
-                Notice.APPROXIMATE.print(String.format(
-                        Locale.ROOT,
-                        "%s: loss and perplexity are measured on %,d of the %,d tokens of the test texts; Lora's testTokens(%3$d) scores all",
-                        all.name(),
-                        (long) kept * tokens,
-                        (long) size * tokens));
-            int[] some = IntStream.range(0, kept)
-                    .map(k -> (int) ((2L * k + 1) * size / (2L * kept)))
-                    .toArray();
-            return all.with(all.train(), all.test().at(some));
-        }
     }
 }

@@ -97,22 +97,16 @@ class LoraTest {
     }
 
     @Test
-    void aNoteSaysOnceOnHowManyTokensTheScoresRest() {
-        Lines lines = new Lines(List.of("ab ".repeat(99), "ba ".repeat(99)));
-        Lora all = tiny("tied").testTokens(10_000);
-        int[] passages = {0};
-        assertEquals(
-                "",
-                TinyModels.printed(
-                        () -> passages[0] = all.encode(lines).load().test().size()));
-        String said = TinyModels.printed(() -> Experiment.complete(2)
-                .data(lines)
-                .model(all.testTokens(40))
-                .run(1)
-                .run(1)
-                .close());
-        String note = "measured on 32 of the " + 16 * passages[0] + " tokens of the test texts";
-        assertEquals(1, said.lines().filter(line -> line.contains(note)).count(), said);
+    void testTokensServeTheCurveAndTheFinalPerplexityIsThatOfAllTexts() {
+        Experiment two =
+                Experiment.complete(2).data(new Lines(List.of("ab ".repeat(60) + "cde ".repeat(40), "ba ".repeat(99))));
+        try (Run all = two.model(tiny("tied").testTokens(10_000)).run(1);
+                Run some = two.model(tiny("tied").testTokens(40)).run(1)) {
+            assertEquals("", TinyModels.printed(() -> assertEquals(all.value("perplexity"), some.value("perplexity"))));
+            assertEquals(2, some.history().last().mean("test_sample"));
+            assertNotEquals(all.value("perplexity"), some.history().last().mean("perplexity"));
+            assertEquals(all.value("perplexity"), all.history().last().mean("perplexity"));
+        }
     }
 
     @Test

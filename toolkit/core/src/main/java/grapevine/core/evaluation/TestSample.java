@@ -5,24 +5,25 @@ import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.measures.MetricTable;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
- * The measurements of a run with {@code evaluateOn(examples)}. Those of its history are taken on the sample, and have its
- * size among their values, so that every table and file says so. If a run is not kept, as in a sweep, the last one also has
- * the means on the whole test set, under names such as {@code accuracy_full}.
+ * The measurements of a run whose history is taken on a sample: of the test examples, as with {@code evaluateOn(examples)},
+ * or of its many clients. They have the sample's size among their values, so that every table and file says so. If a run is
+ * not kept, as in a sweep, the last one also has the scores without a sample, under names such as {@code accuracy_full}.
  */
 public final class TestSample {
-    public static final String SIZE = "test_sample";
+    public static final String SIZE = "test_sample", CLIENTS = "clients_tested", FULL = "_full";
 
-    /** The most clients of a run on data that are tested. */
+    /** The most clients of a run on data that are tested for its history. */
     public static final int MOST_CLIENTS = 100;
-
-    private static final String FULL = "_full";
 
     private TestSample() {}
 
@@ -30,6 +31,9 @@ public final class TestSample {
     public interface Provider {
         /** Draws the sample, unless the task has no more test examples. */
         void drawTestSample(int examples);
+
+        /** As {@link #drawTestSample}, but takes {@linkplain #evenlySpaced evenly spaced} examples. */
+        void spreadTestSample(int examples);
 
         /** Switches to the sample or back, and returns the size of the sample in use; 0: none. */
         int useTestSample(boolean use);
@@ -41,7 +45,20 @@ public final class TestSample {
     }
 
     public static boolean usedIn(Measurement row) {
-        return row.values().containsKey(SIZE);
+        return usedIn(row.values().keySet());
+    }
+
+    /** Whether these are the names in a measurement on a sample. */
+    public static boolean usedIn(Set<String> names) {
+        return names.contains(SIZE) || names.contains(CLIENTS);
+    }
+
+    /** At most so many positions below a size. */
+    public static int[] evenlySpaced(int size, int most) {
+        int kept = Math.min(size, most);
+        return IntStream.range(0, kept)
+                .map(k -> (int) ((2L * k + 1) * size / (2L * kept)))
+                .toArray();
     }
 
     /** Whether a value is one of the means on the whole test set that {@link #withFinal} adds. */
@@ -68,7 +85,7 @@ public final class TestSample {
         Measurement full = measure.get();
         Map<String, double[]> values = new LinkedHashMap<>(last.values());
         for (String metric : full.values().keySet())
-            if (MetricTable.readsTestSet(metric) || Double.compare(full.mean(metric), last.mean(metric)) != 0)
+            if (MetricTable.readsTestSet(metric) || !Arrays.equals(full.counted(metric), last.counted(metric)))
                 values.put(metric + FULL, full.counted(metric));
         return endingWith(history, Change.of(last, Measurement::values).to(values));
     }
@@ -81,6 +98,7 @@ public final class TestSample {
             means.put(metric, last.counted(last.values().containsKey(metric + FULL) ? metric + FULL : metric));
         last.values().keySet().forEach(metric -> means.remove(metric + FULL));
         means.remove(SIZE);
+        means.remove(CLIENTS);
         Measurement full = Change.of(last, Measurement::values).to(means);
         return last.crashed() == null
                 ? full

@@ -164,6 +164,11 @@ public final class MetricTable {
                 .orElseGet(() -> new MetricInfo(metric, guess(metric), LINEAR, false));
     }
 
+    /** Whether runs or experiments have a metric of this name, or derive it from one. */
+    public static boolean isBuiltIn(String metric) {
+        return TargetCost.of(metric).isPresent() || (of(metric).declared() && !OF_STUDIES.containsKey(metric));
+    }
+
     /** The distance between models that a value of a metric stands for; NaN if the metric is no such distance. */
     public static double asDistance(String metric, double value, int clients) {
         return switch (metric) {

@@ -2,17 +2,16 @@ package grapevine.lab.live;
 
 import static grapevine.base.Records.require;
 
-import grapevine.base.Notice;
 import grapevine.base.files.FileLabels;
 import grapevine.charts.figure.MissingSeeds;
 import grapevine.core.History;
 import grapevine.core.Measurement;
+import grapevine.core.Metric;
 import grapevine.core.StoppingRule;
-import grapevine.core.evaluation.TestSample;
-import grapevine.core.measures.TargetCost;
 import grapevine.lab.experiments.ExperimentSettings;
 import grapevine.lab.pictures.Origin;
 import grapevine.lab.running.Runner;
+import grapevine.lab.running.TargetSearch;
 import grapevine.lab.running.TestingHint;
 import grapevine.lab.setup.Arguments;
 import grapevine.lab.setup.ExperimentMetrics;
@@ -27,10 +26,9 @@ import grapevine.lab.warnings.WarningLog;
 import grapevine.simulation.Simulation;
 import grapevine.simulation.local.PrivacyLedger;
 import java.nio.file.Path;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -50,7 +48,7 @@ public final class LiveRun implements AutoCloseable {
     public final RunProgress progress = new RunProgress(this);
     final RunEvents events;
     private final Simulation<?> loop;
-    private final Set<String> notes = new HashSet<>(); // that were printed
+
     private final AtomicReference<Object> facade = new AtomicReference<>();
 
     private LiveRun(ExperimentSettings experiment, Runner runner) {
@@ -71,6 +69,12 @@ public final class LiveRun implements AutoCloseable {
      * @param lineage has no forks, but may name its noise
      */
     public static LiveRun of(ExperimentSettings experiment, Lineage lineage, boolean forRounds) {
+        LiveRun run = unchecked(experiment, lineage, forRounds);
+        run.loop.checkNamesOf(metric -> true);
+        return run;
+    }
+
+    private static LiveRun unchecked(ExperimentSettings experiment, Lineage lineage, boolean forRounds) {
         try {
             Setup setup = experiment.setup();
             return new LiveRun(experiment, new Runner(setup, lineage, setup.initialModel(), forRounds));
@@ -86,7 +90,7 @@ public final class LiveRun implements AutoCloseable {
     public static LiveRun atLastFork(Origin.Part stored) {
         ExperimentSettings experiment = ExperimentSettings.of(stored.experiment());
         return stored.lineage().isEmpty()
-                ? of(experiment, Lineage.NONE, stored.rounds() > 0)
+                ? unchecked(experiment, Lineage.NONE, stored.rounds() > 0)
                 : new LiveRun(experiment, Runner.atLastFork(stored.experiment(), stored.lineage()));
     }
 
@@ -121,7 +125,16 @@ public final class LiveRun implements AutoCloseable {
             UnaryOperator<ExperimentSettings> change, Consumer<String> notes, Consumer<String> warnings) {
         ExperimentSettings next = change.apply(experiment.withSetup(runner.setup.unsaved()));
         require(next != null, "fork(change) needs a change that gives an experiment, got null");
-        return new LiveRun(next, runner.fork(next.setup(), this::recorded, notes, warnings));
+        Runner fork = runner.fork(next.setup(), this::recorded, notes, warnings);
+        List<Metric> added = new ArrayList<>(next.setup().observation().metric());
+        added.removeAll(runner.setup.observation().metric());
+        try {
+            fork.loop.checkNamesOf(added::contains);
+        } catch (IllegalArgumentException refused) {
+            fork.close();
+            throw refused;
+        }
+        return new LiveRun(next, fork);
     }
 
     public synchronized void save(Path path) {
@@ -194,8 +207,9 @@ public final class LiveRun implements AutoCloseable {
     /** Does the first round if that may refuse an option, so that a comparison does not end with this after long runs. */
     synchronized void checkOptions() {
         Setup setup = runner.setup;
-        boolean options =
-                setup.consensus() != null || !setup.training().trainWith().isEmpty();
+        boolean options = setup.consensus() != null
+                || !setup.observation().metric().isEmpty()
+                || !setup.training().trainWith().isEmpty();
         if (!options || loop.round() > 0 || setup.checkpointEvery() != null) return;
         try {
             loop.run(1, round -> {});
@@ -212,19 +226,6 @@ public final class LiveRun implements AutoCloseable {
         } finally {
             FAILED.compareAndSet(this, earlier);
         }
-    }
-
-    /** The current mean of a metric, after a note on its precision. */
-    public synchronized double value(String metric) {
-        double value = valueWithoutNote(metric);
-        String sample = TargetCost.of(metric)
-                .map(target -> TestSample.words(loop.latest().mean(TestSample.SIZE), target.metric()))
-                .orElse("");
-        String limits = Stream.concat(Stream.of(sample).filter(words -> !words.isEmpty()), runner.limits(metric))
-                .collect(Collectors.joining("; "));
-        if (!limits.isEmpty() && notes.add(metric + limits))
-            Notice.APPROXIMATE.print(metric + " is approximate: " + limits + ".");
-        return value;
     }
 
     /** The log to which it warns of its options. */
@@ -270,10 +271,12 @@ public final class LiveRun implements AutoCloseable {
         return FileContents.hidden(runner.lineage.isEmpty() ? experiment.toString() : toString(), experiment.setup());
     }
 
-    public synchronized double valueWithoutNote(String metric) {
+    /** The current mean of a metric over all clients, on the whole test set. */
+    public synchronized double value(String metric) {
         History all = runner.historyWith(metric);
         all.require(metric);
-        if (metric.equals(TestSample.SIZE)) return loop.latest().mean(metric);
+        if (runner.findsTargets && !Thread.currentThread().isInterrupted())
+            TargetSearch.requireExact(runner.setup, metric, runner.targets.interval(loop.history(), metric));
         Measurement full = new ExperimentMetrics(runner.setup).with(loop.latestFull(), metric);
         return (full.values().containsKey(metric) ? full : all.last()).mean(metric);
     }

@@ -61,8 +61,9 @@ public final class PlaySession implements Playable {
         ownCode = new PlayCode(own);
         controls = PlayControls.of(own);
         Set<String> measured = start.simulation().latest().values().keySet();
-        metrics =
-                measured.stream().filter(name -> !name.equals(TestSample.SIZE)).toList();
+        metrics = measured.stream()
+                .filter(name -> !TestSample.usedIn(Set.of(name)))
+                .toList();
         metric =
                 start.simulation().task() instanceof Agreement ? "consensusDistance" : MetricTable.mainMetric(measured);
         clients = Stream.concat(

@@ -79,7 +79,7 @@ public final class ClientTable {
     }
 
     public static Table of(Setup setup, Simulation<?> loop) {
-        Measurement latest = loop.latestFull();
+        Measurement latest = loop.latestOfEveryClient();
         ClientTable clients = new ClientTable(setup, loop.read(Measured::of));
         clients.addSites();
         if (setup.learning() instanceof FromData)
@@ -87,8 +87,7 @@ public final class ClientTable {
         clients.addRoles(loop, latest);
         if (setup.graph().participants() > 0)
             clients.table.addColumns(BooleanColumn.create("took part", loop.participated()));
-        if (clients.measured.tested().length < clients.measured.honest().length)
-            clients.table.setName("clients, of whom " + clients.measured.tested().length + " are tested");
+
         Map<String, double[]> perClient = new LinkedHashMap<>(latest.values());
         perClient
                 .keySet()
@@ -129,7 +128,7 @@ public final class ClientTable {
         return NumberFormats.brief(all);
     }
 
-    /** A table of one measurement, with the true numbers of its clients: attackers and untested ones have no row. */
+    /** A table of one measurement, with the true numbers of its clients: attackers have no row. */
     public static Table numbered(Table table, Simulation<?> loop) {
         if (!table.containsColumn("client")) return table;
         int[] clients = loop.read(Measured::of).clients(table.rowCount());

@@ -8,9 +8,7 @@ import grapevine.base.Records;
 import grapevine.charts.Tables;
 import grapevine.charts.csv.NumberFormats;
 import grapevine.core.History;
-import grapevine.core.text.ColumnNames;
 import grapevine.core.traits.ReceivedMessage;
-import grapevine.lab.setup.ClientSample;
 import grapevine.lab.setup.Setup;
 import grapevine.machine.fusion.SparseRows;
 import grapevine.simulation.Simulation;
@@ -37,23 +35,13 @@ public final class RunTables {
     private RunTables() {}
 
     /** The history of a run under its name in a table. */
-    public record Measured(String name, History history, Setup setup) {
-        private boolean ofSomeClients() {
-            return history.rows().stream().anyMatch(row -> row.values().keySet().stream()
-                    .anyMatch(metric -> ClientSample.usedFor(setup, row, metric)));
-        }
-    }
+    public record Measured(String name, History history, Setup setup) {}
 
-    /** Runs below each other. If a score is that of only some clients, a column has their number. */
+    /** Runs below each other.  */
     public static Table measurements(List<Measured> runs) {
         Map<String, History> histories = new LinkedHashMap<>();
         runs.forEach(run -> histories.put(run.name(), run.history()));
-        Table table = withTime(Tables.of(histories), runs.stream().map(Measured::setup));
-        if (runs.stream().noneMatch(Measured::ofSomeClients)) return table;
-        return table.addColumns(IntColumn.create(
-                ColumnNames.unique(ClientSample.SIZE, table.columnNames()),
-                runs.stream().flatMapToInt(run -> run.history().rows().stream()
-                        .mapToInt(row -> ClientSample.size(run.setup())))));
+        return withTime(Tables.of(histories), runs.stream().map(Measured::setup));
     }
 
     /** Gives measurements the column {@code time} if durations were chosen, even if all times equal the rounds. */

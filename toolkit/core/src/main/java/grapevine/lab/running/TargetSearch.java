@@ -1,6 +1,7 @@
 package grapevine.lab.running;
 
 import grapevine.base.Change;
+import grapevine.base.Records;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.arrays.NotFinite;
@@ -47,6 +48,15 @@ public final class TargetSearch {
     /** Whether the user has left it to the run how often it measures. */
     public static boolean mayMeasure(Setup setup) {
         return setup.observation().evaluateEvery() == null;
+    }
+
+    /** Refuses the bare cost of a target that is coarser than the user has chosen, since a number cannot say so. */
+    public static void requireExact(Setup setup, String metric, int interval) {
+        Records.require(
+                interval == 1 || !mayMeasure(setup),
+                '"' + metric
+                        + "\" needs a run that can be repeated to find its round, got one that was published or whose"
+                        + " code has changed; run it again, in a sweep with keep(metric)");
     }
 
     /** The measurements beside the history. */

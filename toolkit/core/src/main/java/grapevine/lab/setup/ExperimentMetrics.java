@@ -4,11 +4,15 @@ import grapevine.base.Records;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.Subject;
+import grapevine.core.Task;
 import grapevine.core.evaluation.DerivedMetrics;
+import grapevine.data.Poisoning;
+import grapevine.tasks.Classification;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.stream.Stream;
 
 /** Adds to the measurements of an experiment the numbers that its settings give, and the {@link DerivedMetrics}. */
 public final class ExperimentMetrics {
@@ -41,6 +45,17 @@ public final class ExperimentMetrics {
                             row -> row.round() < since ? row : DerivedMetrics.plus(row, metric, number.getAsDouble()));
         }
         return all;
+    }
+
+    /** Lets the task of a run that poisons no data measure the {@code attackSuccess} of the last of some experiments on its data. */
+    public static void keepAttackSuccess(Setup setup, Task task, Stream<Setup> others) {
+        if (!(task instanceof Classification classes && setup.learning() instanceof FromData own)) return;
+        others.filter(other ->
+                        other.learning() instanceof FromData from && from.data().equals(own.data()))
+                .map(Setup::attackers)
+                .filter(attackers -> attackers != null && attackers.underlying() instanceof Poisoning)
+                .reduce((earlier, later) -> later)
+                .ifPresent(attackers -> classes.measureSuccessOf((Poisoning) attackers.underlying()));
     }
 
     /** One measurement with a statistic or an axis. */

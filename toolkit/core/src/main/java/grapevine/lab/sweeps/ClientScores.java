@@ -4,11 +4,10 @@ import grapevine.base.Change;
 import grapevine.base.Quoted;
 import grapevine.base.Records;
 import grapevine.core.Measurement;
+import grapevine.core.evaluation.TestSample;
 import grapevine.core.measures.MetricTable;
 import grapevine.core.measures.SiteTests;
-import grapevine.core.measures.TestedClients;
 import grapevine.core.text.ColumnNames;
-import grapevine.lab.setup.ClientSample;
 import grapevine.lab.setup.Setup;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -19,12 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import tech.tablesaw.api.DoubleColumn;
 import tech.tablesaw.api.IntColumn;
 import tech.tablesaw.api.Table;
 
-/** The final scores of the clients of a sweep's runs. Attackers, crashed clients and those outside a tested sample have none. */
+/** The final scores of the clients of a sweep's runs. Attackers and crashed clients have none. */
 final class ClientScores {
 
     private final List<String> asked;
@@ -55,16 +55,20 @@ final class ClientScores {
                 if (length == 1) common.put(metric, last.mean(metric));
                 continue;
             }
-            int[] all = owners(honest, length, setup, measured, metric);
-            BitSet leftOut = SiteTests.untested(measured.values(), metric);
-            if (measured.crashed() != null) leftOut.or(measured.crashed().leftOut(metric));
+            int[] counted = counted(honest, length, measured, metric);
             double[] scores = last.counted(metric);
-            for (int k = 0, next = 0; k < all.length; k++)
-                if (!leftOut.get(k))
-                    own.computeIfAbsent(all[k], client -> new HashMap<>()).put(metric, scores[next++]);
+            // Many clients that all have one model have fewer numbers, which are equal.
+            boolean equal = length == TestSample.MOST_CLIENTS
+                    && DoubleStream.of(scores).distinct().count() == 1;
+            Records.require(
+                    equal || scores.length == counted.length,
+                    "clients(metrics) needs a metric with a number for each of " + honest.length + " clients, got "
+                            + Quoted.of(metric) + " with " + length);
+            for (int k = 0; k < counted.length; k++)
+                own.computeIfAbsent(counted[k], client -> new HashMap<>()).put(metric, scores[equal ? 0 : k]);
             columns.add(metric);
         }
-        if (ClientSample.size(setup) < honest.length) common.put(ClientSample.SIZE, (double) ClientSample.size(setup));
+
         columns.addAll(common.keySet());
         own.forEach((client, scores) -> {
             scores.putAll(common);
@@ -81,19 +85,20 @@ final class ClientScores {
         return IntStream.range(0, n).filter(client -> !attackers.get(client)).toArray();
     }
 
-    /** The client behind each number of a metric: all honest ones, or the sample of those that have not crashed. */
-    private static int[] owners(int[] honest, int length, Setup setup, Measurement row, String metric) {
-        if (length == honest.length) return honest;
-        Set<Integer> crashed =
-                row.crashed() == null ? Set.of() : Set.copyOf(row.crashed().clients());
-        int[] left =
-                IntStream.of(honest).filter(client -> !crashed.contains(client)).toArray();
-        Records.require(
-                length == Math.min(left.length, ClientSample.size(setup)),
-                "clients(metrics) needs a metric with a number for each of " + honest.length + " clients, got "
-                        + Quoted.of(metric) + " with " + length);
-        return IntStream.of(TestedClients.among(left.length, length))
-                .map(k -> left[k])
+    /** The clients whose final scores count: the honest ones that have not crashed, and have test rows if a metric needs them. */
+    private static int[] counted(int[] honest, int length, Measurement row, String metric) {
+        if (length != honest.length) {
+            Set<Integer> crashed =
+                    row.crashed() == null ? Set.of() : Set.copyOf(row.crashed().clients());
+            return IntStream.of(honest)
+                    .filter(client -> !crashed.contains(client))
+                    .toArray();
+        }
+        BitSet leftOut = SiteTests.untested(row.values(), metric);
+        if (row.crashed() != null) leftOut.or(row.crashed().leftOut(metric));
+        return IntStream.range(0, length)
+                .filter(k -> !leftOut.get(k))
+                .map(k -> honest[k])
                 .toArray();
     }
 

@@ -14,6 +14,7 @@ import grapevine.core.measures.MetricTable;
 import grapevine.core.measures.TargetCost;
 import grapevine.lab.report.Checklist;
 import grapevine.lab.report.Goal;
+import grapevine.lab.running.TargetSearch;
 import grapevine.lab.setup.Arguments;
 import grapevine.lab.store.PublishedRuns;
 import java.nio.file.Path;
@@ -146,8 +147,7 @@ public final class SweepView {
                 .flatMap(cell -> cell.scores.curves.values().stream())
                 .map(History::last)
                 .anyMatch(TestSample::usedIn))
-            text +=
-                    "\n\nCurves with evaluateOn(examples) use a fixed sample of the test set; final scores use all of it.";
+            text += "\n\nCurves use a fixed sample of the test set or of the clients; final scores use all.";
         return trials.computed() == trials.done()
                 ? text
                 : text + "\n\n" + (trials.done() - trials.computed()) + " runs were read from "
@@ -212,13 +212,12 @@ public final class SweepView {
                 .collect(Collectors.joining("; "));
     }
 
-    /** A cell whose bare numbers are asked for, after a note on their precision. */
+    /** A cell whose bare numbers are asked for, after a note on what an epsilon leaves out. */
     public SeedRuns cell(String setting, String algorithm, String metric) {
         requireMeasured(metric);
         SeedRuns cell = cell(setting, algorithm);
-        String limits = limits(List.of(cell), metric);
-        if (!limits.isEmpty() && notes.add(metric + limits))
-            Notice.APPROXIMATE.print(metric + " is approximate: " + limits + ".");
+        if (!Thread.currentThread().isInterrupted())
+            TargetSearch.requireExact(cell.setup.get(), metric, cell.interval(metric));
         notePrivacy(List.of(cell), metric);
         return cell;
     }

@@ -68,7 +68,7 @@ public final class MetricValues {
     }
 
     @SuppressWarnings("ReferenceEquality")
-    private static boolean shipped(Metric metric) {
+    static boolean shipped(Metric metric) {
         return metric.getClass().getProtectionDomain() == Metric.class.getProtectionDomain();
     }
 

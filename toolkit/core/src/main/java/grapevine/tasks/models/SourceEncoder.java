@@ -12,6 +12,11 @@ public interface SourceEncoder {
      */
     Source encode(Source data);
 
+    /** On how many evenly spaced test examples curves are measured, unless the experiment says; by default all. */
+    default int curveExamples() {
+        return Integer.MAX_VALUE;
+    }
+
     /** Rejects data whose labels the outputs of the model do not suit. */
     default void checkOutputs(Source data) {}
 }

@@ -1,6 +1,5 @@
 package grapevine.tasks.models;
 
-import ai.djl.ndarray.NDArray;
 import grapevine.core.Metric;
 import grapevine.core.Snapshot;
 import grapevine.data.Samples;
@@ -26,19 +25,19 @@ public final class ValidationScores implements Metric {
     public Map<String, double[]> measure(Snapshot snapshot) {
         ModelTask task = (ModelTask) snapshot.task();
         Samples examples = SpareOutputs.of(classes, task).relabel(heldOut);
-        int[] clients =
-                Arrays.stream(snapshot.testedRows()).map(snapshot::client).toArray();
         boolean equal =
                 !task.shifted() && !task.statistics().perClient() && snapshot.disagreement() == 0; // as with a server
-        NDArray models =
-                equal ? snapshot.models().get("0:1") : task.statistics().append(snapshot.testedModels(), clients);
-        Map<String, double[]> scores = new LinkedHashMap<>();
-        var measured = task.shifted() ? task.evaluateFor(models, clients, examples) : task.evaluate(models, examples);
-        measured.forEach((name, values) -> {
-            double[] each = new double[clients.length];
-            Arrays.setAll(each, k -> values[equal ? 0 : k]);
-            scores.put("validation" + Character.toUpperCase(name.charAt(0)) + name.substring(1), each);
+        return snapshot.scoreClients((models, clients) -> {
+            var measured = task.shifted()
+                    ? task.evaluateFor(models, clients, examples)
+                    : task.evaluate(equal ? models.get("0:1") : models, examples);
+            Map<String, double[]> scores = new LinkedHashMap<>();
+            measured.forEach((name, values) -> {
+                double[] each = new double[clients.length];
+                Arrays.setAll(each, k -> values[equal ? 0 : k]);
+                scores.put("validation" + Character.toUpperCase(name.charAt(0)) + name.substring(1), each);
+            });
+            return scores;
         });
-        return scores;
     }
 }

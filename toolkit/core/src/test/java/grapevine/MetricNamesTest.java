@@ -1,0 +1,123 @@
+package grapevine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import grapevine.attacks.Backdoor;
+import grapevine.attacks.SignFlip;
+import grapevine.core.Metric;
+import grapevine.data.Digits;
+import grapevine.lab.live.LiveRun;
+import grapevine.metrics.ConsensusDistance;
+import grapevine.metrics.TrainingLoss;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The name of a metric has one meaning, and a metric stays when its attack ends. */
+class MetricNamesTest {
+    private static final Experiment RING =
+            Experiment.ring(4).data(new Digits(200, 50, 0)).model("softmax");
+    private static final Experiment POISONED = RING.attack(1, new Backdoor(0));
+
+    @TempDir
+    Path folder;
+
+    private static String refusal(Executable call) {
+        return assertThrows(IllegalArgumentException.class, call).getMessage();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "accuracy",
+                "perplexity",
+                "meanModelLoss",
+                "validationAccuracy",
+                "accuracy_min",
+                "spectralGap",
+                "rounds until loss <= 1"
+            })
+    void anOwnMetricCannotTakeABuiltInName(String name) {
+        assertEquals(
+                "metric(metric) needs a name of its own, got \"" + name + "\", which is built in; rename it",
+                refusal(() -> RING.metric(Metric.of(name, now -> 42)).run(1)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Accuracy", "seed", "Bytes", "revision", "test_sample", "degree", "loss_full"})
+    void anOwnMetricCannotTakeTheNameOfAColumn(String name) {
+        assertEquals(
+                "metric(metric) needs a name of its own, got \"" + name + "\", which tables use already; rename it",
+                refusal(() ->
+                        RING.metric(now -> Map.of(name, new double[] {42})).run(1)));
+    }
+
+    @Test
+    void sweepsComparisonsAndForksRefuseATakenNameToo() {
+        Metric own = Metric.of("accuracy", now -> 42);
+        for (Executable call : List.<Executable>of(
+                () -> Sweep.of(RING.metric(own)).seeds(0).run(1),
+                () -> Experiment.compare(RING, RING.metric(own)).run(2),
+                () -> RING.run(1).fork(e -> e.metric(own))))
+            assertTrue(refusal(call).contains("got \"accuracy\", which is built in"));
+    }
+
+    @Test
+    void twoMetricsCannotShareANameUnlessTheyAreEqual() {
+        assertTrue(refusal(() -> RING.metric(Metric.of("norm", now -> 1))
+                        .metric(Metric.of("norm", now -> 2))
+                        .run(0))
+                .contains("got \"norm\", which another metric has"));
+        assertTrue(refusal(() -> RING.metric(new TrainingLoss(10))
+                        .metric(new TrainingLoss(20))
+                        .run(0))
+                .contains("got \"trainingLoss\", which another metric has"));
+        assertEquals(0, RING.metric(new ConsensusDistance()).run(0).value("consensusDistance"));
+    }
+
+    @Test
+    void aSavedRunWhoseMetricHasABuiltInNameOpensAndGoesOn() {
+        Experiment old = RING.metric(Metric.of("accuracy", now -> 42));
+        Path file = folder.resolve("old.run");
+        try (LiveRun unchecked = LiveRun.of(old.setup())) {
+            unchecked.simulation().checkNamesOf(metric -> false);
+            unchecked.run(2, round -> {});
+            unchecked.save(file);
+        }
+        Run run = old.resume(file);
+        assertEquals(42, run.history().rows().get(1).mean("accuracy"));
+        assertEquals(42, run.run(1).fork(e -> e.batch(8)).run(1).accuracy());
+    }
+
+    @Test
+    void attackSuccessStaysAfterAForkEndsTheAttack() {
+        Run poisoned = POISONED.run(3), clean = poisoned.fork(Experiment::withoutAttack);
+        double before = poisoned.value("attackSuccess");
+        assertEquals(before, clean.history().last().mean("attackSuccess"));
+        assertEquals(before, clean.value("attackSuccess"), 0.2); // the mean now includes the former attacker
+        assertEquals(4, clean.run(2).history().last().values().get("attackSuccess").length);
+        assertTrue(RING.attack(1, new Backdoor(0).untilRound(3)).run(5).value("attackSuccess") >= 0);
+        clean.save(folder.resolve("clean.run"));
+        assertEquals(
+                clean.value("attackSuccess"),
+                Run.resume(folder.resolve("clean.run")).value("attackSuccess"));
+        assertTrue(clean.fork(e -> e.attack(1, new SignFlip())).run(1).value("attackSuccess") >= 0);
+    }
+
+    @Test
+    void aComparisonMeasuresAttackSuccessAlsoWithoutTheAttack() {
+        Comparison both = Experiment.compare(RING, POISONED).run(0);
+        List<Run> runs = List.copyOf(both.runs().values());
+        assertEquals(runs.get(1).value("attackSuccess"), runs.get(0).value("attackSuccess"), 1e-12);
+        assertEquals(0, both.run(2).table().numberColumn("attackSuccess").countMissing());
+        assertFalse(RING.run(0).history().metrics().contains("attackSuccess"));
+    }
+}
