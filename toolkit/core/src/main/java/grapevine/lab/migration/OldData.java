@@ -4,8 +4,10 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import grapevine.base.Change;
 import grapevine.base.Notice;
+import grapevine.core.evaluation.TestSample;
 import grapevine.data.ByClient;
 import grapevine.data.Csv;
+import grapevine.data.Dataset;
 import grapevine.data.HeldOut;
 import grapevine.data.IndexPartition;
 import grapevine.data.LibSvm;
@@ -18,6 +20,7 @@ import grapevine.lab.setup.Setup;
 import grapevine.lab.sources.ImageSizes;
 import grapevine.lab.sources.LenientWords;
 import grapevine.lab.sources.NestedSources;
+import grapevine.tasks.models.SourceEncoder;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -40,6 +43,7 @@ public final class OldData {
 
     /** The settings of a saved run, with the reader of its data. If it has no checksum, its format tells the reader. */
     public static Setup ofRun(Setup setup, JsonObject run) {
+        if (run.has("data")) acceptSampledTestSet(setup, run);
         if (run.has("inputs") && Migrations.revision(run) >= SINCE_0_8) // no older reader has read them
         return Stream.of(setup, read(setup, UP_TO_0_8))
                     .filter(one -> one.learning().hasChecksum(run.get("data").getAsString()))
@@ -52,6 +56,31 @@ public final class OldData {
                         .checksum();
         Setup found = find(setup, checksum);
         return lostClients(setup, found, run) ? found.with(FromData::partition).to(new ByClient()) : found;
+    }
+
+    /** A Lora's data had only the test passages of its curves. If these are the same, the run gets the checksum with all. */
+    private static void acceptSampledTestSet(Setup setup, JsonObject run) {
+        if (!(setup.learning() instanceof FromData from)) return;
+        int passages = from.encoder().map(SourceEncoder::curveExamples).orElse(Integer.MAX_VALUE);
+        if (passages == Integer.MAX_VALUE) return;
+        String saved = run.get("data").getAsString();
+        Stream.concat(Stream.of(setup), readers(setup))
+                .map(reader -> (FromData) reader.learning())
+                .filter(data -> data.hasChecksum(saved) || hasSampledChecksum(data, passages, saved))
+                .findFirst()
+                .ifPresent(data -> run.addProperty("data", data.checksum()));
+    }
+
+    private static boolean hasSampledChecksum(FromData data, int passages, String checksum) {
+        try {
+            Dataset all = data.source().load();
+            Dataset some = all.with(
+                    all.train(),
+                    all.test().at(TestSample.evenlySpaced(all.test().size(), passages)));
+            return data.checksum().replace(all.checksum(), some.checksum()).equals(checksum);
+        } catch (IllegalArgumentException unreadable) { // by this reader
+            return false;
+        }
     }
 
     /** The settings with the newest reader that gives data of this checksum; with today's if none does. */

@@ -332,6 +332,7 @@ public record FromData(
         ModelTask task = ofClient(0).modelTask(clients, pooled, streams, engine, attackers);
         SpareOutputs spare = SpareOutputs.of(dataset(streams).classes(), task);
         SpareClasses.declare(task, spare.positions());
+        encoder().ifPresent(encoder -> task.spreadTestSample(encoder.curveExamples()));
         if (partition instanceof OwnShare own && own.planned()) task.declareSamples(own.sizes());
         if (shift != null) {
             ShiftRules.checkOrClose(task);
@@ -375,13 +376,12 @@ public record FromData(
                     !seen.masked() && seen.train().targetWidth() == 0 && !(network instanceof LanguageModel),
                     "attack(clients, attack) needs data with classes, got " + Text.of(attackers.attack()) + " and "
                             + seen.name());
-            Dataset wanted =
-                    new Dataset(seen.name(), seen.shape(), seen.classes(), seen.train(), poisoning.wanted(seen));
+
             Dataset poisoned = poisoning.poison(seen, theirs);
             boolean timed = ScheduledAttack.of(attackers.attack()).timed();
             var task = new Classification(timed ? seen : poisoned, shares, network, engine, seed);
-            var goal = new Classification(wanted, shares, blockOfRun(), engine, seed);
-            return task.attacked(goal, timed ? poisoned : null);
+            task.measureSuccessOf(poisoning);
+            return timed ? task.poisonedAtTimes(poisoned) : task;
         }
         if (network instanceof LanguageModel language)
             return new LanguageModelling(seen, shares, language, engine, seed);

@@ -90,6 +90,7 @@ public record Lineage(List<Fork> forks, @Added String noise) {
      */
     public Simulation<?> start(Setup setup, float[] initialModel, boolean rounds) {
         Plan plan = noise == null ? prepared(setup).plan() : prepared(setup).plan(setup.streams(noise));
+        ExperimentMetrics.keepAttackSuccess(setup, plan.task(), readable());
         if (!isEmpty())
             plan = Change.of(plan, Plan::subject)
                     .to(Change.of(plan.subject(), Subject::changes).to(changes()));

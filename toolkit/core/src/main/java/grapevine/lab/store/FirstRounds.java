@@ -108,7 +108,7 @@ public record FirstRounds(int round, Map<String, Double> numbers, String machine
         }
         if (Thread.currentThread().isInterrupted()) throw new CancellationException("the check was interrupted");
         if (numbers == null) return Optional.of("it had diverged, and now does not");
-        Measurement now = numbers.containsKey(TestSample.SIZE) ? copy.latest() : copy.latestFull();
+        Measurement now = TestSample.usedIn(numbers.keySet()) ? copy.latest() : copy.latestFull();
         return difference(of(now, setup), TaskStarts.tolerance(setup, round));
     }
 

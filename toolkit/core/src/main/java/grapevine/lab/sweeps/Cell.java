@@ -36,6 +36,7 @@ import grapevine.lab.trials.Trials;
 import grapevine.lab.warnings.OptionWarnings;
 import grapevine.lab.warnings.WarningLog;
 import grapevine.simulation.Observation;
+import grapevine.simulation.rounds.MetricNames;
 import grapevine.simulation.state.AlgorithmUsage;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -315,6 +316,7 @@ final class Cell implements Trials.Group {
             run.measured().accept(done);
         } catch (RuntimeException | Error failure) {
             if (Thread.currentThread().isInterrupted()) return false; // not a failure of the run
+            if (failure instanceof MetricNames.TakenNameException taken) throw taken;
             boolean diverged = failure instanceof NotFinite;
             if (!diverged) Notice.FAILED_TRAINING.print(run.job().name() + " failed: " + failure);
             if (!diverged || scores.outcome.isEmpty()) scores.outcome = diverged ? DIVERGED : FAILED;

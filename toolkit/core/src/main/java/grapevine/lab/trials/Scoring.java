@@ -14,7 +14,6 @@ import grapevine.lab.formats.Corrections;
 import grapevine.lab.keys.KeyInputs;
 import grapevine.lab.keys.StoredKey;
 import grapevine.lab.report.Tolerance;
-import grapevine.lab.setup.ClientSample;
 import grapevine.lab.setup.Setup;
 import grapevine.lab.setup.TaskStarts;
 import grapevine.lab.store.DataIdentity;
@@ -164,13 +163,9 @@ public record Scoring(
                 .to(measure == null ? List.of(metric) : List.of())
                 .train((round, run) -> gradients[0] = run.simulation().gradients(), run -> {
                     Measurement last = run.simulation().history().last();
-                    String sample = ClientSample.words(setup, last, metric);
-                    warning[0] =
-                            run.warning().orElse(sample.isEmpty() ? "" : metric + " is approximate: " + sample + ".");
+                    warning[0] = run.warning().orElse("");
                     double cost = unit.equals(GRADIENTS) ? (double) gradients[0] : last.on(unit);
-                    return new Score(
-                                    measure == null ? run.valueWithoutNote(metric) : functions.measure(measure, run),
-                                    cost)
+                    return new Score(measure == null ? run.value(metric) : functions.measure(measure, run), cost)
                             .history();
                 });
         if (result == null) throw new CancellationException("the claim was interrupted");
