@@ -25,7 +25,8 @@ import tech.tablesaw.api.Table;
 /**
  * Several experiments side by side. With equal seeds, they share data, batches and initial models. Each is labelled by
  * the settings in which it differs from the others. If one diverges, the others continue, and the error is thrown at
- * the end; {@link #failed()} returns all of them.
+ * the end; {@link #failed()} returns all of them. After an interrupt, the next call first brings the runs that are behind
+ * as far as the furthest.
  */
 public final class Comparison extends Facade<RunGroup> implements AutoCloseable, Drawable {
     private static final AtomicReference<Comparison> FAILED = new AtomicReference<>();

@@ -157,7 +157,7 @@ class ProgressLineTest {
             assertTrue(Thread.interrupted());
             assertEnded("stopped at round 3/10 · experiment 2 of 3");
             all.run(10);
-            assertEnded("round 10 to 20 · 3 experiments");
+            assertEnded("round 20/20 · 3 experiments");
         }
     }
 
@@ -181,7 +181,7 @@ class ProgressLineTest {
                 .seeds(0, 1)
                 .run(10);
         assertTrue(Thread.interrupted());
-        assertEnded("stopped · 2 of 4 runs");
+        assertEnded("stopped · 2 of 4 runs · run() on its results goes on from here");
         results.run();
         assertEnded("round 10/10 · 4 of 4 runs");
     }

@@ -17,6 +17,7 @@ import grapevine.lab.running.TestingHint;
 import grapevine.lab.setup.Arguments;
 import grapevine.lab.setup.Choice;
 import grapevine.lab.setup.DataFiles;
+import grapevine.lab.setup.ExperimentMetrics;
 import grapevine.lab.setup.FileContents;
 import grapevine.lab.setup.ForkText;
 import grapevine.lab.setup.Lineage;
@@ -30,9 +31,14 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.ObjDoubleConsumer;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import tech.tablesaw.api.Table;
@@ -40,6 +46,8 @@ import tech.tablesaw.api.Table;
 /** The inside of a {@code Comparison}: runs with labels, which go on one after the other in one chart. */
 public final class RunGroup {
     public final Map<String, LiveRun> runs;
+    private final AtomicReference<Consumer<RunGroup>> catchingUp; // what an interrupt has left undone, or null
+    private StoppingRule lastRule; // of the call that was interrupted, or null
     private Live lastShown = Live.open("", 0); // at first it shows nothing, and only tells where this was made
 
     /** The first failure of a run, which is thrown once the others have ended. */
@@ -54,6 +62,11 @@ public final class RunGroup {
     }
 
     private RunGroup(Map<String, LiveRun> runs) {
+        this(runs, new AtomicReference<>());
+    }
+
+    private RunGroup(Map<String, LiveRun> runs, AtomicReference<Consumer<RunGroup>> catchingUp) {
+        this.catchingUp = catchingUp;
         this.runs = Collections.unmodifiableMap(runs);
         runs.forEach((label, run) -> run.events.label(label, runs.keySet()));
     }
@@ -142,7 +155,7 @@ public final class RunGroup {
                     "names(names) needs " + runs.size() + " different names, got " + Arrays.toString(names));
         Map<String, LiveRun> named = new LinkedHashMap<>();
         runs.values().forEach(run -> named.put(names[named.size()], run));
-        return new RunGroup(named);
+        return new RunGroup(named, catchingUp);
     }
 
     public static RunGroup atLastForks(Origin origin) {
@@ -170,14 +183,80 @@ public final class RunGroup {
 
     private RunGroup announced() {
         WarningLog log = new WarningLog();
-        runs.values().forEach(run -> run.warningTo(log));
+        for (LiveRun run : runs.values()) {
+            run.warningTo(log);
+            if (run.rounds() == 0)
+                ExperimentMetrics.keepAttackSuccess(
+                        run.runner.setup,
+                        run.simulation().task(),
+                        runs.values().stream().map(other -> other.runner.setup));
+        }
         UnusedExamples.print(runs.values().stream().map(run -> run.experiment.setup()));
         return this;
     }
 
     public void run(int rounds) {
+        Map<LiveRun, Integer> due = catchingUp.get() instanceof DueRounds behind ? behind.rounds() : Map.of();
+        if (!due.isEmpty()) catchingUp.set(null); // they are done along with the new ones
+        if (!catchUp()) return;
+        DueRounds start = new DueRounds(roundsAtLeast(due));
+        keepLevel(() -> start.plus(rounds).accept(this), () -> level(start));
+    }
 
-        runEach(run -> rounds);
+    /** The rounds that each run should have done. */
+    private record DueRounds(Map<LiveRun, Integer> rounds) implements Consumer<RunGroup> {
+        DueRounds plus(int more) {
+            Map<LiveRun, Integer> later = new HashMap<>(rounds);
+            later.replaceAll((run, round) -> (int) Math.min(Integer.MAX_VALUE, (long) round + more));
+            return new DueRounds(later);
+        }
+
+        @Override
+        public void accept(RunGroup group) {
+            group.runEach(run -> Math.max(0, rounds.get(run) - run.rounds()));
+        }
+    }
+
+    private Map<LiveRun, Integer> roundsAtLeast(Map<LiveRun, Integer> due) {
+        return runs.values().stream()
+                .collect(Collectors.toMap(run -> run, run -> Math.max(run.rounds(), due.getOrDefault(run, 0))));
+    }
+
+    /** Gives each run as many rounds since a start as the furthest has done. */
+    private DueRounds level(DueRounds start) {
+        return start.plus(
+                (int) Math.max(0, furthest(run -> run.rounds() - start.rounds().get(run))));
+    }
+
+    /** Brings the runs that an interrupt has left behind as far as the furthest; false if that is interrupted too. */
+    private boolean catchUp() {
+        Consumer<RunGroup> rest = catchingUp.getAndSet(null);
+        lastRule = null;
+        if (rest == null) return true;
+        keepLevel(() -> rest.accept(this), () -> rest);
+        return !Thread.currentThread().isInterrupted();
+    }
+
+    /** Does a call. If it is interrupted, the next one begins with what {@code rest} then gives. */
+    private void keepLevel(Runnable call, Supplier<Consumer<RunGroup>> rest) {
+        try {
+            call.run();
+        } finally {
+            if (Thread.currentThread().isInterrupted()) catchingUp.set(rest.get());
+        }
+    }
+
+    /** Runs up to a limit, such as a time. After an interrupt, all go on to where the furthest is. */
+    private void upTo(double limit, ToDoubleFunction<LiveRun> position, ObjDoubleConsumer<RunGroup> rounds) {
+        if (catchUp())
+            keepLevel(() -> rounds.accept(this, limit), () -> {
+                double reached = Math.min(limit, furthest(position));
+                return group -> rounds.accept(group, reached);
+            });
+    }
+
+    private double furthest(ToDoubleFunction<LiveRun> position) {
+        return runs.values().stream().mapToDouble(position).max().orElseThrow();
     }
 
     private void runEach(ToIntFunction<LiveRun> wanted) {
@@ -195,13 +274,25 @@ public final class RunGroup {
     }
 
     public void until(double time) {
+        upTo(time, run -> run.simulation().time(), RunGroup::eachUntil);
+    }
+
+    private void eachUntil(double time) {
 
         if (time > 0) runs.values().stream().skip(1).forEach(LiveRun::checkOptions);
         shown((run, progress) -> run.until(time, progress));
     }
 
-    /** The runs already watch for the rule. */
+    /** The runs already watch for the rule. Each ends where that stops it, so the same call needs no catching up. */
     public void until(StoppingRule rule) {
+        if (rule.equals(lastRule)) catchingUp.set(null);
+        if (!catchUp()) return;
+        DueRounds start = new DueRounds(roundsAtLeast(Map.of()));
+        keepLevel(() -> eachUntil(rule), () -> level(start));
+        if (catchingUp.get() != null) lastRule = rule;
+    }
+
+    private void eachUntil(StoppingRule rule) {
 
         Map<LiveRun, Boolean> ended = new HashMap<>();
         shown((run, progress) -> {
@@ -215,7 +306,10 @@ public final class RunGroup {
 
     public void untilBytes(double bytes) {
 
-        shown((run, progress) -> run.untilBytes(bytes, progress));
+        upTo(
+                bytes,
+                run -> run.simulation().bytes(),
+                (group, limit) -> group.shown((run, progress) -> run.untilBytes(limit, progress)));
     }
 
     private void shown(BiConsumer<LiveRun, IntConsumer> running) {

@@ -65,7 +65,7 @@ final class SweepProgress implements Trials.Progress {
         last = chart();
         Chart shown = last;
         live.position(this::ended);
-        if (shown != null || begun) live.finish(rounds(0), runsDone() + hint.text(), () -> shown);
+        if (shown != null || begun) live.finish(rounds(0), runsDone() + hint.text() + howToGoOn(), () -> shown);
     }
 
     /** That of the results so far, or else of the last run. */
@@ -75,6 +75,12 @@ final class SweepProgress implements Trials.Progress {
                 .findFirst()
                 .map(run -> trials.charts(trials.whole).main(MetricTable.mainMetric(run.metrics())))
                 .orElse(last);
+    }
+
+    private String howToGoOn() {
+        return Thread.currentThread().isInterrupted() && trials.done() < trials.size()
+                ? " · run() on its results goes on from here"
+                : "";
     }
 
     private String runsDone() {

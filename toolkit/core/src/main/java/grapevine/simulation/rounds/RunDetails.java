@@ -60,6 +60,11 @@ public abstract class RunDetails {
         return execution().time();
     }
 
+    /** What all clients together have sent. */
+    public final long bytes() {
+        return execution().traffic().bytes;
+    }
+
     /** Whether each client is available at the start of the last or the next round; in pairwise exchanges, now. */
     public final IntPredicate available(int round) {
         return execution().available(round);
