@@ -324,7 +324,7 @@ class JupyterLab(ControlTests, OtherFrontEndTests, unittest.TestCase):
         self.addCleanup(self.page.set_viewport_size, self.page.viewport_size)
         self.page.set_viewport_size({"width": 1300, "height": 1700})
         self.open_cells(
-            'grapevine.base.Notice.PROGRESS.print("a note"); Experiment.ring(8).dirichlet(-1)',
+            'grapevine.base.Notice.READING_TABLE.print("a note"); Experiment.ring(8).dirichlet(-1)',
             'Experiment.ring(8).consensusOnly().run(5).trajectories("value")',
             f"{DAWDLING} Experiment.ring(8).algorithm(new Dawdling()).run(1_000_000);")
         self.run_cells(1)

@@ -91,7 +91,7 @@ public final class Playground implements AutoCloseable, Drawable {
         if (session.failure().isPresent())
             throw new IllegalArgumentException(
                     session.message(), session.failure().get());
-        session.message().lines().forEach(Notice.PLAYGROUND::print);
+        session.message().lines().forEach(Notice.PLAYGROUND_ANSWER::print);
         return this;
     }
 

@@ -28,7 +28,7 @@ import tech.tablesaw.api.Table;
  *
  * <p>Seeds are also missing if the sweep was interrupted or waits for a cluster, or if their metric is not finite.
  * Tables then count the seeds that have a score, and {@code mean}, {@code deviation}, {@code values} and {@code
- * difference} give NaN. Curves, {@code average} and {@code csv} use the runs that ended, and say so. Dots, heat maps
+ * difference} give NaN. Curves, {@code average} and {@code tidy} use the runs that ended, and say so. Dots, heat maps
  * and ranks leave such a cell out, with a note. A run whose loss explodes but stays finite keeps its score, with a
  * warning.
  */
@@ -72,8 +72,8 @@ public final class Results extends Facade<SweepView> implements Drawable {
 
     /**
      * All measurements as one table: a column for each factor, for what was tuned, the seed, the round and each metric.
-     * Factors of numbers are columns of numbers. Runs that diverged, failed or are not done have no rows, and a warning
-     * counts them.
+     * Factors of numbers are columns of numbers. Runs that diverged, failed or are not done have no rows, and the
+     * table's name counts them.
      *
      * @param metrics further columns that are derived, such as {@code spectralGap} or {@code accuracy_p10}
      */
@@ -82,8 +82,8 @@ public final class Results extends Facade<SweepView> implements Drawable {
     }
 
     /**
-     * The final scores with a row for each run and client, and a column for each factor and the seed. Attackers, crashed
-     * clients and those outside a tested sample have no row. A number of the whole run is repeated in each of its rows.
+     * The final scores with a row for each run and client, and a column for each factor and the seed. Attackers and
+     * crashed clients have no row. A number of the whole run is repeated in each of its rows.
      *
      * <pre>{@code Plot.of(results.clients(), "alpha", "accuracy").colour("algorithm").boxes()}</pre>
      *
@@ -174,7 +174,7 @@ public final class Results extends Facade<SweepView> implements Drawable {
     /**
      * The measurements of an algorithm in a setting: each metric has one number per seed, its mean over clients.
      * {@link Curves} can plot them beside your own curves. If seeds diverged, failed or were not run, it has only
-     * the others; then it warns, and its charts say so, as in "2 of 6 seeds".
+     * the others; then its text and its charts say so, as in "2 of 6 seeds".
      */
     public History average(String setting, String algorithm) {
         return inside().average(setting, algorithm);

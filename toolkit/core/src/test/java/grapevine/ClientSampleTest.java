@@ -26,14 +26,13 @@ class ClientSampleTest {
     private static final Digits DIGITS = new Digits(480, 20, 0);
     private static final Experiment RING =
             Experiment.ring(120).data(DIGITS).model("softmax").batch(4);
-    private static final String SAMPLE = "100 of 120 clients tested";
+    private static final String SAMPLE = "sample of 100 clients";
 
     @TempDir
     Path folder;
 
     private static void assertSays(Chart... charts) {
-        for (Chart chart : charts)
-            assertTrue(chart.title("").subtitle("").json().contains(SAMPLE), chart.toString());
+        for (Chart chart : charts) assertTrue(chart.json().contains(SAMPLE), chart.toString());
     }
 
     private static void assertCounts(Table... tables) {

@@ -105,10 +105,10 @@ class ForkHistoryTest {
                         + " the run gave other models when it was repeated for these."),
                 notes(edited, e -> e.attack(1, UPDATES)));
         assertEquals(
-                List.of("The earlier attack no longer applies to the messages in transit."),
+                List.of(),
                 notes(RING.channel(c -> c.staleness(1)).attack(1, FLIP).run(4), Experiment::withoutAttack));
         assertEquals(
-                List.of("The draws of earlier rounds are missing, as far as the first run has not kept them."),
+                List.of("The fork goes on without the draws that the first run has not kept."),
                 notes(RING.run(4), e -> e.draws(0, 1, 10)));
         assertEquals(List.of(), notes(RING.run(4), e -> e.draws(4, 1, 10)));
     }

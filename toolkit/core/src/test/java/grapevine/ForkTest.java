@@ -167,14 +167,14 @@ class ForkTest {
         Run run = BOWLS.klAdam().channel(c -> c.staleness(3)).run(5);
         assertEquals(List.of(), warningsOf(() -> run.fork(e -> e.learningRate(0.5))));
         assertEquals(
-                List.of("The messages of 2 rounds are lost in transit."),
+                List.of("The fork goes on without the messages of 2 rounds in transit."),
                 warningsOf(() -> run.fork(e -> e.channel(c -> c.staleness(1)))));
         Run[] other = new Run[1];
         assertEquals(
                 List.of(
                         "The models are kept; GradientTracking starts anew with the rest of its state: tracker,"
                                 + " gradients.",
-                        "The messages of 3 rounds are lost in transit."),
+                        "The fork goes on without the messages of 3 rounds in transit."),
                 warningsOf(() -> other[0] = run.fork(e -> e.algorithm(new GradientTracking()))));
         assertArrayEquals(run.models(), other[0].models());
         assertArrayEquals(new double[4][2], other[0].state("tracker"));

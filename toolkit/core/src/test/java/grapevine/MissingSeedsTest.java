@@ -18,7 +18,6 @@ import grapevine.fixtures.PrintedChart;
 import grapevine.fixtures.StandardError;
 import grapevine.lab.pictures.Origin;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +25,6 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What a sweep shows if some of its seeds have no score. */
 class MissingSeedsTest {
@@ -112,12 +110,9 @@ class MissingSeedsTest {
     }
 
     @Test
-    void anExportSaysWhichRunsItLacks(@TempDir Path folder) {
-        Results results = three().run(3);
-        assertEquals(1, StandardError.linesOf(results::tidy).size());
-        assertEquals(
-                List.of("Only the runs that ended have rows. wild: 0 of 6 seeds (6 diverged); shaky: " + TWO + "."),
-                StandardError.linesOf(() -> results.csv(folder.resolve("all.csv"))));
+    void aTidyTableSaysWhichRunsItLacks() {
+        String name = three().run(3).tidy().name();
+        assertTrue(name.endsWith(" (wild: 0 of 6 seeds (6 diverged); shaky: " + TWO + ")"), name);
     }
 
     @Test
@@ -137,13 +132,10 @@ class MissingSeedsTest {
     }
 
     @Test
-    void anAverageOfSurvivorsWarnsOnceAndKeepsItsNoteInTheUsersChart() {
+    void anAverageOfSurvivorsKeepsItsNoteInTheUsersChart() {
         Results results = three().run(3);
         List<History> averages = new ArrayList<>();
-        assertEquals(List.of("The average of shaky covers only " + TWO + "."), StandardError.linesOf(() -> {
-            averages.add(results.average("shaky"));
-            averages.add(results.average("shaky"));
-        }));
+        assertEquals(List.of(), StandardError.linesOf(() -> averages.add(results.average("shaky"))));
         assertSays("mine: " + TWO, Curves.of(Map.of("mine", averages.get(0)), "error", "rounds"));
         assertTrue(averages.get(0).toString().contains(TWO));
     }

@@ -85,7 +85,7 @@ class OnlineParticipantsTest {
     }
 
     @Test
-    void churnStrikesAfterTheDrawAndARunSaysIfFewTookPart() {
+    void churnStrikesAfterTheDraw() {
         long[] got = new long[1];
         Experiment learning = SERVER.task(new SmallTasks.Field(SmallTasks.zeros(N), X -> X));
         String notes = StoredFiles.notes(() -> {
@@ -97,13 +97,7 @@ class OnlineParticipantsTest {
             }
         });
         assertEquals(180, (double) got[0], 35);
-        assertEquals(
-                "The server got only " + got[0]
-                        + " of the 600 uploads that it asked for. The other clients dropped out after the draw, by churn(0.7).",
-                notes.strip());
-        assertEquals("", StoredFiles.notes(() -> learning.availability(a -> a.churn(0.2))
-                .run(50)
-                .close()));
+        assertEquals("", notes);
     }
 
     @Test

@@ -10,10 +10,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import ai.djl.modality.nlp.DefaultVocabulary;
 import ai.djl.modality.nlp.embedding.TrainableWordEmbedding;
 import ai.djl.ndarray.NDManager;
+import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Activation;
 import ai.djl.nn.Block;
 import ai.djl.nn.Blocks;
 import ai.djl.nn.SequentialBlock;
+import ai.djl.nn.convolutional.Conv2d;
 import ai.djl.nn.core.Linear;
 import grapevine.algorithms.Bristle;
 import grapevine.algorithms.FedGela;
@@ -25,6 +27,7 @@ import grapevine.core.Task;
 import grapevine.core.measures.MetricTable;
 import grapevine.data.Dataset;
 import grapevine.data.Npz;
+import grapevine.data.Polyps;
 import grapevine.data.Samples;
 import grapevine.data.Target;
 import grapevine.fixtures.NpzFiles;
@@ -141,6 +144,14 @@ class OwnOutputsTest {
                 .model(() -> new SequentialBlock().add(linear(1)).add(Activation.sigmoidBlock())));
         refused(message, () -> on(symptoms())
                 .model(() -> new SequentialBlock().add(linear(3)).add(Activation.sigmoidBlock())));
+        refused(
+                message.replace("output would count as yes", "pixel would count as found"),
+                () -> Experiment.complete(2).data(new Polyps(8, 4, 16, 0)).model(() -> new SequentialBlock()
+                        .add(Conv2d.builder()
+                                .setKernelShape(new Shape(1, 1))
+                                .setFilters(1)
+                                .build())
+                        .add(Activation.sigmoidBlock())));
     }
 
     @Test

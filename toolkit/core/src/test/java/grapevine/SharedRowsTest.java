@@ -29,11 +29,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -246,36 +244,8 @@ class SharedRowsTest {
                 .run(1)) {
             assertTrue(
                     notes(() -> run.fork(e -> e.algorithm(new Stepping(true))).close())
-                            .contains("Compression forgets its earlier errors"));
+                            .contains("the errors and copies of the compression"));
             assertFalse(notes(() -> run.fork(e -> e.batch(1)).close()).contains("Compression"));
         }
-    }
-
-    /** Takes its time for each row that it gets. */
-    record Slow(boolean separable) implements Algorithm<GossipSgd.State> {
-        @Override
-        public GossipSgd.State init(NDArray X0) {
-            return new GossipSgd.State(X0);
-        }
-
-        @Override
-        public GossipSgd.State step(GossipSgd.State state, Round round) {
-            long end = System.nanoTime() + 50_000_000 * state.models().size(0);
-            while (System.nanoTime() < end) LockSupport.parkNanos(1_000_000);
-            return new GossipSgd.State(round.mix(state.models()));
-        }
-    }
-
-    @Test
-    @Tag("slow")
-    void aRunSaysOnceThatAbsentClientsTakeItsTime() {
-        String hint = "Slow spends most of its time on clients that do not take part.";
-        Experiment experiment = served(10, 2).localSteps(1);
-        String printed =
-                notes(() -> experiment.algorithm(new Slow(false)).run(5).run(1).close());
-        assertEquals(1, printed.lines().filter(line -> line.startsWith(hint)).count(), printed);
-        assertTrue(printed.contains("add public boolean separable() { return true; } to it."), printed);
-        assertFalse(notes(() -> experiment.algorithm(new Slow(true)).run(25).close())
-                .contains(hint));
     }
 }

@@ -10,6 +10,7 @@ import static grapevine.RecordedSite.table;
 import static grapevine.RecordedSite.with;
 import static grapevine.RecordedSite.without;
 import static grapevine.RecordedSite.write;
+import static grapevine.fixtures.Refusals.refusal;
 import static grapevine.fixtures.StandardError.warningsOf;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -223,7 +224,7 @@ class SiteSensitivityTest {
     }
 
     @Test
-    void aSiteIsWarnedOfAnUnplannedSizeAndOfTestingOnItsTrainingRows() {
+    void aSiteIsWarnedOfAnUnplannedSizeAndCannotTestOnItsTrainingRows() {
         PeerSetup plan = planOf(study(sample()), folder);
         Path other = write(folder, patients(20, 3));
         assertEquals(List.of(), warningsOf(() -> site(plan, ROWS, other)));
@@ -233,9 +234,8 @@ class SiteSensitivityTest {
                                 + " gradients use the plan's number, so epsilon holds, but this site's steps are larger than planned."),
                 warningsOf(() -> site(plan, patients(101, 2), other)));
         for (List<String> test : List.of(ROWS, with(ROWS.subList(0, 10), 1, "44,1.5,east,ill")))
-            assertTrue(warningsOf(() -> site(plan, ROWS, write(folder, test)))
-                    .get(0)
-                    .contains("share most of their rows"));
+            assertTrue(refusal(() -> site(plan, ROWS, write(folder, test)))
+                    .startsWith("a site needs test rows that it does not train on"));
         List<String> few = table(ROWS.get(0), 60, k -> ROWS.get(1 + k % 4));
         assertEquals(List.of(), warningsOf(() -> site(plan, few, write(folder, few.subList(0, 20)))));
     }

@@ -225,15 +225,18 @@ class SweepFactorsTest {
     }
 
     @Test
-    void aTableWarnsOfPersonalModelsThatWereTunedByAnotherMetric() {
+    void aTableOfPersonalModelsSaysByWhichMetricTheyWereTuned() {
         Sweep sweep = Sweep.of(DIGITS.metric(new PersonalAccuracy())).seeds(0).tune("batch", Experiment::batch, 4, 8);
         Results usual = sweep.run(1),
                 personal = sweep.highest("personalAccuracy").run(1);
         assertEquals(
-                List.of(
-                        "warning: personalAccuracy scores personal models, but the sweep was tuned by accuracy; highest(\"personalAccuracy\") on the sweep tunes for them."),
-                warningsOf(() -> usual.table("personalAccuracy")));
-        assertEquals(List.of(), warningsOf(() -> personal.table("personalAccuracy")));
+                List.of(),
+                warningsOf(() -> assertEquals(
+                        "personalAccuracy, tuned by validationAccuracy",
+                        usual.table("personalAccuracy").name())));
+        assertEquals(
+                "personalAccuracy, tuned by personalAccuracy",
+                personal.table("personalAccuracy").name());
     }
 
     @Test

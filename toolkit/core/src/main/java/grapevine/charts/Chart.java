@@ -382,7 +382,7 @@ public final class Chart extends EditableChart<Chart> implements Drawable {
     }
 
     private synchronized void warnOnce() {
-        if (!warned) export.warnings(layout).forEach(Notice.FIGURE::print);
+        if (!warned) export.warnings(layout).forEach(Notice.CROWDED_FIGURE::print);
         warned = true;
     }
 

@@ -165,7 +165,7 @@ public final class ChartAxis {
         if (range != null
                 && !unit.isEmpty()
                 && range.high() > FAR * Range.around(numbers).high())
-            Notice.FIGURE.print("range(low, high) is in " + unit
+            Notice.RANGE_UNIT.print("range(low, high) is in " + unit
                     + ", the unit of this axis, whose numbers are far below " + Quantity.number(range.high()) + ".");
         axis.remove(List.of("dtick", "autorange", LogGaps.WITHOUT_ZERO));
         new Range(ends.low(), ends.high(), now).write(axis);

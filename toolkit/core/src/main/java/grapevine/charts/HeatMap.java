@@ -159,7 +159,7 @@ public final class HeatMap {
         if (!MetricTable.coversCrashed(metric)) Words.noteCrashes(plot.layout, runs);
         runs.stream()
                 .filter(run -> !run.rows().isEmpty())
-                .map(run -> TestSample.words(run.last().mean(TestSample.SIZE), metric))
+                .map(run -> TestSample.words(run.last(), metric))
                 .filter(words -> !words.isEmpty())
                 .distinct()
                 .forEach(words -> Words.addToSubtitle(plot.layout, words));

@@ -19,11 +19,11 @@ public final class JobCommand {
             require(args.length == 2 && args[1].matches("\\d{1,9}"), "job needs FILE N, got " + List.of(args));
             RunResult.Failure failure = JobFile.work(Path.of(args[0]), Integer.parseInt(args[1]), Cluster::answer);
             if (failure != null) {
-                Notice.COMMAND.print("job " + args[1] + " failed: " + failure.text());
+                Notice.COMMAND_FAILED.print("job " + args[1] + " failed: " + failure.text());
                 System.exit(1);
             }
         } catch (IllegalArgumentException refused) {
-            Notice.COMMAND.print(refused.getMessage());
+            Notice.COMMAND_FAILED.print(refused.getMessage());
             System.exit(2);
         }
         System.exit(0); // engines leave threads behind

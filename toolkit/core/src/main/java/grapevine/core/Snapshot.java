@@ -328,7 +328,10 @@ public final class Snapshot {
 
     private Map<String, double[]> scoreRows(int[] rows, BiFunction<NDArray, int[], Map<String, double[]>> scorer) {
         try (NDManager scope = models().getManager().newSubManager()) {
-            return scoreRows(read(rows, scope), rows, scorer);
+            NDArray some = SparseRows.of(models()).map(X -> X.read(rows, scope)).orElseGet(() -> models().get(
+                            scope.create(rows)));
+            some.attach(scope);
+            return scoreRows(some, rows, scorer);
         }
     }
 
@@ -336,13 +339,6 @@ public final class Snapshot {
             NDArray X, int[] rows, BiFunction<NDArray, int[], Map<String, double[]>> scorer) {
         int[] some = Arrays.stream(rows).map(this::client).toArray();
         return scorer.apply(task.statistics().append(X, some), some);
-    }
-
-    private NDArray read(int[] rows, NDManager owner) {
-        NDArray some =
-                SparseRows.of(models()).map(X -> X.read(rows, owner)).orElseGet(() -> models().get(owner.create(rows)));
-        some.attach(owner);
-        return some;
     }
 
     /** The scores of one model for each client that is tested. */
@@ -358,12 +354,7 @@ public final class Snapshot {
         return everyClient ? Integer.MAX_VALUE : task.tested();
     }
 
-    /** The models behind {@link #clientScores}: X, or a sample of its rows. */
-    public NDArray testedModels() {
-        return models().size(0) <= mostTested() ? models() : read(testedRows(), models().getManager());
-    }
-
-    /** The rows of X that {@link #testedModels} has. */
+    /** The rows of X behind {@link #clientScores}: all, or a sample. */
     public int[] testedRows() {
         int[] rows = sampleRows();
         sampled |= rows.length < models().size(0);

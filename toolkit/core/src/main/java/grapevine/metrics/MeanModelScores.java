@@ -14,7 +14,7 @@ public record MeanModelScores() implements Metric {
         return named;
     }
 
-    public static String name(String score) {
+    static String name(String score) {
         return "meanModel" + Character.toUpperCase(score.charAt(0)) + score.substring(1);
     }
 }

@@ -29,6 +29,7 @@ import grapevine.simulation.rounds.Snapshots;
 import grapevine.simulation.rounds.SynchronousRounds;
 import grapevine.simulation.rounds.TraceLimits;
 import java.lang.ref.Cleaner;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -435,16 +436,17 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
     }
 
     /**
-     * Goes on from where another run of the same clients, task and kind of rounds is, which stays as it is. Returns a
-     * sentence for each thing that could not be carried over.
+     * Goes on from where another run of the same clients, task and kind of rounds is, which stays as it is. Returns
+     * sentences on what could not be carried over.
      */
     public List<String> continueFrom(Simulation<?> other) {
         requireOpen();
         other.requireOpen();
         memory.beforeRestoring();
-        List<String> notes = Handover.of(other.execution, execution);
-        if (!draws.continueFrom(other.draws, execution.round()))
-            notes.add("The draws of earlier rounds are missing, as far as the first run has not kept them.");
+        List<String> notes = new ArrayList<>(), lost = new ArrayList<>();
+        Handover.of(other.execution, execution, lost::add).ifPresent(notes::add);
+        if (!draws.continueFrom(other.draws, execution.round())) lost.add("the draws that the first run has not kept");
+        if (!lost.isEmpty()) notes.add("The fork goes on without " + String.join("; ", lost) + ".");
         measurements.restore(other.measurements.rows(), other.measurements.seconds);
         loggedSince = execution.round();
         return notes;

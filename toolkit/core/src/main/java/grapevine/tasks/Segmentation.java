@@ -86,6 +86,11 @@ public final class Segmentation extends ScoredTask {
         return data;
     }
 
+    /** Refuses a model that ends in a sigmoid. A new run asks for that, but a stored one opens. */
+    public void requireLogits() {
+        NeededOutputs.requireLogits(block, "pixel would count as found");
+    }
+
     @Override
     NDArray examples(NDManager manager, Samples samples, int[] positions, long seed) {
         return encoded == null

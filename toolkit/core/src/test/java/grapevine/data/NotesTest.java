@@ -19,8 +19,8 @@ class NotesTest {
         Notice.inNotebookIf(() -> inNotebook);
         try {
             List<String> err = StandardError.linesOf(() -> {
-                Notice.PROGRESS.print("a.csv: split");
-                Notice.OPTIONS.print("a.csv: warning: an id");
+                Notice.READING_TABLE.print("a.csv: split");
+                Notice.LOW_MEMORY.print("a.csv: warning: an id");
             });
             return List.of(out.toString(UTF_8).lines().toList(), err);
         } finally {

@@ -195,7 +195,7 @@ class TensorOptimizersTest {
                                 .run(1)) {
                     assertArrayEquals(reset.models()[0], there.models()[0]);
                     assertArrayEquals(resetBack.models()[0], back.models()[0]);
-                    assertTrue(saidByFork(run, other).contains("The buffers of Muon start at zero."));
+                    assertTrue(saidByFork(run, other).contains("The fork goes on without the buffers of Muon."));
                     assertFalse(saidByFork(run, CHANGED.momentum(0.6)).contains("buffers"));
                 }
     }

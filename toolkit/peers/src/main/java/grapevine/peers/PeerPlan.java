@@ -180,10 +180,10 @@ public final class PeerPlan {
                     terms, sized, ownData, portable.ownCode(), portable.settings(), portable.call());
             String fingerprint =
                     PlanFile.write(path, contents, model.isPresent() ? bytes(model.get()) : null, portable.code());
-            Notice.PEER.print(path.getFileName() + " has the fingerprint " + fingerprint + "."
+            Notice.PLAN_FINGERPRINT.print(path.getFileName() + " has the fingerprint " + fingerprint + "."
                     + (portable.code() == null ? "" : " It holds code, which each site has to accept."));
-            SitePreview.sample(setup, ownData).forEach(Notice.PEER::print);
-            setup.rareWords().forEach(words -> Notice.PEER_SETTING.print("warning: " + words));
+            SitePreview.sample(setup, ownData).forEach(Notice.PLAN_REVEALS::print);
+            setup.rareWords().forEach(words -> Notice.RARE_WORDS.print("warning: " + words));
             return path;
         } catch (IOException e) {
             throw new UncheckedIOException("save(path) needs a place that can be written, got " + path + ": " + e, e);

@@ -75,7 +75,7 @@ public final class PeerRun implements Drawable {
         try {
             PeerRun run = new PeerRun(title, ending.get());
             live.finish(run.history.last().round(), note(TestSample.finalScores(run.history)), run::chart);
-            if (!run.ending.shortfalls.isEmpty()) Notice.PEER_FAULT.print("warning: " + run.shortfalls());
+            if (!run.ending.shortfalls.isEmpty()) Notice.MISSED_ROUNDS.print("warning: " + run.shortfalls());
             return run;
         } finally {
             if (interrupted) Thread.currentThread().interrupt();

@@ -80,7 +80,7 @@ public final class Peers {
         try (PeerSimulation measured = PeerSimulation.of(plan, setup.start(), null)) {
             Terms terms = Terms.rehearsed(setup, plan, rounds, timeout);
             List<String> notCovered = setup.privacyWarnings();
-            notCovered.forEach(warning -> Notice.WEAK_PRIVACY.print("warning: " + warning));
+            notCovered.forEach(warning -> Notice.NOT_COVERED.print("warning: " + warning));
             Simulation<?> loop = measured.simulation();
             Observer observer = new Observer(plan, terms, measured);
             String title = plan.task().clients() + " peers";

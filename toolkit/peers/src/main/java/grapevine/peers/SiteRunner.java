@@ -68,14 +68,14 @@ final class SiteRunner {
     private void announce(SitePreview preview) {
         int round = peer.simulation().round();
         Path checkpoint = local.files().checkpoint();
-        if (local.hasData()) Notice.PEER.print(setup.examples());
+        if (local.hasData()) Notice.SITE_STARTS.print(setup.examples());
         if (round == plan.terms().rounds())
-            Notice.PEER.print(
+            Notice.SITE_HAS_FINISHED.print(
                     site.name() + " has finished this plan before, so it trains nothing; the result is that of "
                             + checkpoint + ".");
         else {
             boolean listens = site.address() != null;
-            Notice.PEER.print(local.describe() + "\nIt "
+            Notice.SITE_STARTS.print(local.describe() + "\nIt "
                     + (listens
                             ? "listens on " + local.choices().host() + ":"
                                     + site.contact().port()
@@ -85,12 +85,12 @@ final class SiteRunner {
             if (listens
                     && local.choices().host().equals(LocalSite.LOOPBACK)
                     && !site.contact().isLoopback())
-                Notice.PEER_SETTING.print(
+                Notice.SITE_ON_LOOPBACK.print(
                         "The plan expects " + site.located() + ", which no other machine reaches"
                                 + " on loopback; unless a tunnel leads here, call listen(\"0.0.0.0\") or add --listen 0.0.0.0.");
         }
-        preview.privacy().forEach(Notice.PEER::print);
-        preview.warnings().forEach(Notice.PEER_SETTING::print);
+        preview.privacy().forEach(Notice.SITE_EPSILON::print);
+        preview.warnings().forEach(Notice.NOT_COVERED::print);
     }
 
     /** Returns why it has stopped early, unless that was an interrupt. */
@@ -117,7 +117,7 @@ final class SiteRunner {
     private PeerStopped tell(PeerStopped stop) {
         String why = notices.stopped(stop, local.choices().patience());
         if (peer.simulation().round() == 0) throw new IllegalStateException(why, stop);
-        Notice.PEER_FAULT.print(why);
+        Notice.SITE_STOPS.print(why);
         return stop;
     }
 

@@ -1,8 +1,6 @@
 package grapevine.peers;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -25,9 +23,7 @@ import grapevine.peers.internal.run.PlanFile;
 import grapevine.privacy.DpSgd;
 import grapevine.tasks.Agreement;
 import grapevine.training.ClassWeights;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
@@ -293,30 +289,20 @@ class PeerPlanTest {
     }
 
     @Test
-    void aPlanWarnsOfAPartitionThatSitesWouldIgnore() throws IOException {
-        Experiment plain = fruit("ripe");
-        String said = "concerns only the plan's sample";
-        assertTrue(warningsOfPlan(plain.dirichlet(0.5)).contains("new Dirichlet(0.5) " + said));
-        assertFalse(warningsOfPlan(plain).contains(said));
+    void aPlanRefusesAPartitionThatSitesWouldIgnore() throws IOException {
+        Experiment skewed = fruit("ripe").dirichlet(0.5);
+        assertEquals(
+                "a plan needs sites that train on their own rows as they are, got new Dirichlet(0.5), which would concern only its sample; leave it out",
+                assertThrows(IllegalArgumentException.class, () -> plan(skewed, 5, 80))
+                        .getMessage());
     }
 
     @Test
-    void aPlanWarnsOfAMetricThatSitesWouldNotMeasure() throws IOException {
-        Experiment plain = fruit("ripe");
-        assertTrue(warningsOfPlan(plain.metric(new TrainingLoss())).contains("and not metric(new TrainingLoss("));
-        assertFalse(warningsOfPlan(plain).contains("metric"));
-    }
-
-    private String warningsOfPlan(Experiment experiment) {
-        PrintStream before = System.err;
-        ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        System.setErr(new PrintStream(printed, true, UTF_8));
-        try {
-            assertDoesNotThrow(() -> plan(experiment, 5, 80));
-        } finally {
-            System.setErr(before);
-        }
-        return printed.toString(UTF_8);
+    void aPlanRefusesAMetricThatSitesWouldNotMeasure() throws IOException {
+        Experiment measured = fruit("ripe").metric(new TrainingLoss());
+        assertTrue(assertThrows(IllegalArgumentException.class, () -> plan(measured, 5, 80))
+                .getMessage()
+                .startsWith("a plan needs only the usual measurements, got metric(new TrainingLoss("));
     }
 
     @Test

@@ -18,7 +18,6 @@ import grapevine.tasks.models.SourceEncoder;
 import java.nio.file.Path;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Your own PyTorch model, from a file of {@code torch.export}. All clients start at the weights in the file.
@@ -44,8 +43,8 @@ import java.util.stream.Stream;
  * which declare a wrong shape for it. A file may have 1 GB of weights or a quarter of Java's heap, 5,000 tensors, and a
  * graph of 16 MB. The results of a training batch must fit into half of the machine's memory.
  *
- * <p>Parameters that get no gradient are named in a warning. A final softmax or sigmoid gets a warning too. For masks,
- * several labels or a single logit, it is refused, as is its logarithm, because every output would count as yes.
+ * <p>Parameters that get no gradient are named in a warning. A final softmax or sigmoid is refused unless the targets are
+ * numbers. For masks, several labels or a single logit, so is its logarithm, because no output would count as yes.
  *
  * <p>In tests, a mask of {@code bernoulli_} is replaced by its mean. A layer that was exported in {@code eval()} mode
  * stays in it, and a note says so. The file keeps no trace of that mode for stochastic depth, for your own branches, or
@@ -77,9 +76,9 @@ public record Exported(Path file, String sha256) implements Supplier<Block>, Sou
                     "Exported(file) needs a model whose parameters reach its output, got " + file + ": " + reason
                             + ". To open earlier results with it, call new Exported(file, \"" + sha256 + "\")");
         });
-        Stream.of(model.modeNotice().stream(), model.activationNotice().stream(), model.gradientNotices().stream())
-                .flatMap(notices -> notices)
-                .forEach(notice -> Notice.UNSUITED_MODEL.print(file.getFileName() + ": " + notice + "."));
+        model.modeNotice().ifPresent(notice -> Notice.EVALUATION_MODE.print(file.getFileName() + ": " + notice + "."));
+        model.gradientNotices()
+                .forEach(notice -> Notice.IDLE_PARAMETERS.print(file.getFileName() + ": " + notice + "."));
     }
 
     /** As {@link #Exported(Path)}, by the file's name: {@code new Exported("cnn.pt2")}. */
@@ -115,7 +114,7 @@ public record Exported(Path file, String sha256) implements Supplier<Block>, Sou
         model.activation().ifPresent(last -> requireLogits(last, model.outputs(), data.load()));
     }
 
-    /** Where the sign of an output decides, a last layer that gives all outputs one sign is refused. */
+    /** Refuses probabilities for classes and, where the sign of an output decides, any last layer that fixes it. */
     private void requireLogits(FinalActivation last, long outputs, Dataset data) {
         String ends =
                 ", got a model that ends in " + last + ", so that " + (last.givesProbabilities() ? "every" : "no");
@@ -128,6 +127,10 @@ public record Exported(Path file, String sha256) implements Supplier<Block>, Sou
                 ? !data.numeric() && data.classes().size() == 2 && outputs == 1
                 : outputs == data.train().targetWidth();
         require(!signs, this + " needs to give logits" + ends + " output would count as yes" + remedy);
+        require(
+                !last.givesProbabilities() || (space == null && data.numeric()),
+                this + " needs to give logits, got a model that ends in " + last + ", although the loss applies its own"
+                        + remedy);
     }
 
     @Override

@@ -1,7 +1,10 @@
 package grapevine.pretrained;
 
+import static grapevine.core.evaluation.TestSample.evenlySpaced;
+
 import grapevine.base.stored.Persistent;
 import grapevine.data.Dataset;
+import grapevine.data.Derived;
 import grapevine.data.Partition;
 import grapevine.data.Source;
 import grapevine.data.TextSource;
@@ -46,5 +49,13 @@ record TokenSource(TextSource texts, PretrainedModel model, int context) impleme
     @Override
     public Partition partition() {
         return texts.partition();
+    }
+
+    /** At most this many test passages, evenly spaced. Stored experiments may name it as their data. */
+    record TestSample(Source source, int passages) implements Derived {
+        @Override
+        public Dataset change(Dataset all) {
+            return all.with(all.train(), all.test().at(evenlySpaced(all.test().size(), passages)));
+        }
     }
 }

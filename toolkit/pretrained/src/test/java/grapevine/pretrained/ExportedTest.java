@@ -179,19 +179,13 @@ class ExportedTest {
     }
 
     @Test
-    void aFinalSoftmaxIsPointedOut() {
-        assertEquals(
-                "softmax.pt2: it ends in a softmax, but the losses for classes and masks need logits; leave that layer out.",
-                printed(() -> new Exported(file("softmax")).get()));
-    }
-
-    @Test
-    void aFinalSigmoidIsPointedOutAlsoBeforeAReshape() {
-        assertEquals(
-                "sigmoid-classes.pt2: it ends in a sigmoid, but the losses for classes and masks need logits; leave that layer out.",
-                printed(() -> new Exported(file("sigmoid-classes")).get()));
-        assertTrue(printed(() -> new Exported(file("softmax-mask")).get()).contains("it ends in a softmax"));
-        assertEquals("", printed(() -> new Exported(file("gated-mask")).get()));
+    void probabilitiesAreRefusedForClasses() {
+        assertEquals("", printed(() -> new Exported(file("softmax")).get()));
+        for (String name : List.of("softmax", "sigmoid-classes"))
+            assertEquals(
+                    new Exported(file(name)) + " needs to give logits, got a model that ends in a " + name.split("-")[0]
+                            + ", although the loss applies its own; export it without that layer",
+                    refusal(() -> on(file(name)).run(0)));
     }
 
     @Test

@@ -87,7 +87,8 @@ final class NativeJars {
             if (e.getCause() instanceof CancellationException interrupted) throw interrupted;
             String why =
                     e instanceof InvocationTargetException ? " (" + e.getCause().getMessage() + ")" : "";
-            Notice.MACHINE.print("Runs on this engine will fail: the workers need " + local + ", got none" + why
+            Notice.WORKERS_LACK_ENGINE.print("Runs on this engine will fail: the workers need " + local + ", got none"
+                    + why
                     + "; mvn dependency:get -Dartifact="
                     + String.join(":", jar.group(), jar.name(), jar.version(), "jar", jar.platform()) + " fetches it.");
             return Optional.empty();

@@ -2,15 +2,13 @@ package grapevine.studies;
 
 import static grapevine.studies.ReliableRagTest.refused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.studies.MethodSelector.Choice;
 import grapevine.studies.MethodSelector.Evaluation;
 import grapevine.studies.internal.metainf.Quantities;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -139,24 +137,16 @@ class MetaInfTest {
     }
 
     @Test
-    void aNumberUnderAWordThatNoTimingHasGetsOneWarning() {
+    void aNumberUnderAWordThatNoTimingHasIsRefused() {
         var selector = MethodSelector.of(table("2 texts,BERT 1B,loop,CPU,1", "64 texts,BERT 1B,loop,CPU,30"));
-        PrintStream err = System.err;
-        var printed = new ByteArrayOutputStream();
-        System.setErr(new PrintStream(printed, true, StandardCharsets.UTF_8));
-        try {
-            for (String task : List.of("50 texts", "1 text", "50 queries", "50 queries", "1 000 texts"))
-                selector.choose(task, "BERT 1B", "CPU");
-        } finally {
-            System.setErr(err);
-        }
-        List<String> warnings = printed.toString(StandardCharsets.UTF_8)
-                .lines()
-                .filter(line -> line.contains("warning"))
-                .toList();
-        assertEquals(2, warnings.size(), warnings::toString);
-        assertTrue(warnings.get(0).contains("50 queries") && warnings.get(0).contains("2 texts"));
-        assertTrue(warnings.get(1).contains("1 000 texts"));
+        for (String task : List.of("50 texts", "1 text"))
+            assertEquals("loop", selector.choose(task, "BERT 1B", "CPU").method());
+        for (String task : List.of("50 queries", "1 000 texts"))
+            assertEquals(
+                    "a description needs its numbers by words that the timings use for one, got \"" + task
+                            + "\"; write it as in \"2 texts\"",
+                    assertThrows(IllegalArgumentException.class, () -> selector.choose(task, "BERT 1B", "CPU"))
+                            .getMessage());
     }
 
     @Test

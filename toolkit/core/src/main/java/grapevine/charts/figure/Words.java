@@ -138,13 +138,13 @@ public final class Words {
         addLimit(layout, note);
     }
 
-    /** Adds to the subtitle on which samples of the test set these metrics were measured; by run, if the runs differ in that. */
+    /** Adds to the subtitle on which samples these metrics were measured; by run, if the runs differ in that. */
     public static void noteTestSamples(ObjectNode layout, Map<String, History> runs, String... metrics) {
         String metric =
                 Stream.of(metrics).filter(MetricTable::readsTestSet).findFirst().orElse(metrics[0]);
         Map<String, List<String>> names = new LinkedHashMap<>();
         MissingSeeds.shown(runs).forEach((name, run) -> names.computeIfAbsent(
-                        TestSample.words(run.last().mean(TestSample.SIZE), metric), words -> new ArrayList<>())
+                        TestSample.words(run.last(), metric), words -> new ArrayList<>())
                 .add(name));
         names.forEach((words, some) -> {
             if (words.isEmpty()) return;

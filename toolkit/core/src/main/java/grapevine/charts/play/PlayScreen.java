@@ -32,7 +32,7 @@ public abstract class PlayScreen {
     public static PlayScreen open(Object value, Playable playable, Supplier<Playable> twin) {
         PlayHost kernel = host;
         if (kernel == null || !kernel.isAttached()) {
-            Notice.PLAYGROUND.print(
+            Notice.NO_CONTROLS.print(
                     "A playground has its controls in JupyterLab. Here, step(rounds) and choose(control, option)"
                             + " play it, and save(\"playground.png\") writes its picture.");
             return NONE;

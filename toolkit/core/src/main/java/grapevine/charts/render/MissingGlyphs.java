@@ -66,7 +66,7 @@ public final class MissingGlyphs {
                 .mapToObj(c -> String.format(Locale.ROOT, "%s (U+%04X)", Character.toString(c), c))
                 .collect(Collectors.joining(", "));
         String more = missing.length > MAX_LISTED ? " and " + (missing.length - MAX_LISTED) + " more" : "";
-        Notice.FIGURE.print(
+        Notice.MISSING_GLYPHS.print(
                 "The font of this " + format + " lacks the characters " + listed + more + ": " + consequence);
     }
 }

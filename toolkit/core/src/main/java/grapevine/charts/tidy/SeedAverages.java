@@ -4,7 +4,6 @@ import grapevine.core.History;
 import grapevine.core.measures.TargetCost;
 import java.util.List;
 import java.util.OptionalDouble;
-import java.util.stream.Stream;
 
 /** The runs of one combination of a sweep's factors, with a run for each seed. */
 public interface SeedAverages {
@@ -29,21 +28,13 @@ public interface SeedAverages {
     /** The most rounds between two measurements from which the cost of a target follows; 1 if it is exact, or no target. */
     int interval(String metric);
 
-    /** Such as {@code 100 of 300 clients tested}; empty if a metric covers all clients. */
-    String clientSample(String metric);
-
-    /** What limits the precision of some metrics in these runs, apart from a sample of the test set. */
+    /** What limits the precision of some metrics in these runs, apart from a sample. */
     static List<String> limits(List<? extends SeedAverages> cells, List<String> metrics) {
         int interval = cells.stream()
                 .flatMapToInt(cell -> metrics.stream().mapToInt(cell::interval))
                 .max()
                 .orElse(1);
-        return Stream.concat(
-                        Stream.of(TargetCost.coarseness(interval)),
-                        cells.stream().flatMap(cell -> metrics.stream().map(cell::clientSample)))
-                .filter(words -> !words.isEmpty())
-                .distinct()
-                .toList();
+        return interval == 1 ? List.of() : List.of(TargetCost.coarseness(interval));
     }
 
     /** Whether a run diverged or failed, or ended without a finite score. */

@@ -3,6 +3,7 @@ package grapevine.core.evaluation;
 import grapevine.base.Change;
 import grapevine.core.History;
 import grapevine.core.Measurement;
+import grapevine.core.measures.ClientStatistic;
 import grapevine.core.measures.MetricTable;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -72,9 +73,25 @@ public final class TestSample {
         return sampled ? String.format(Locale.ROOT, "test sample of %,.0f", size) : "";
     }
 
-    /** The size of the sample in brackets, to follow a metric's value; empty if it covers all clients. */
+    /** The samples behind a metric in a row, such as {@code sample of 100 clients}; empty if it has none. */
+    public static String words(Measurement row, String metric) {
+        String examples = words(row.mean(SIZE), metric);
+        if (!isOfSomeClients(row, ClientStatistic.base(metric))) return examples;
+        return (examples.isEmpty() ? "" : examples + ", ")
+                + String.format(Locale.ROOT, "sample of %,.0f clients", row.mean(CLIENTS));
+    }
+
+    /** Published and averaged rows have only means. Those of the task's scores stand beside the scores of the mean model. */
+    private static boolean isOfSomeClients(Measurement row, String metric) {
+        return row.values().containsKey(CLIENTS)
+                && row.values().containsKey(metric)
+                && (row.values().get(metric).length == row.mean(CLIENTS)
+                        || row.values().keySet().stream().anyMatch(("meanModel" + metric)::equalsIgnoreCase));
+    }
+
+    /** These words in brackets, to follow a metric's value. */
     public static String remark(Measurement row, String metric) {
-        String words = words(row.mean(SIZE), metric);
+        String words = words(row, metric);
         return words.isEmpty() ? "" : " (" + words + ")";
     }
 

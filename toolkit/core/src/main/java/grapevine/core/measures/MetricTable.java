@@ -207,14 +207,7 @@ public final class MetricTable {
                 || !of(metric).declared();
     }
 
-    /** Whether a metric scores each client's model on examples like its own. */
-    public static boolean isPersonal(String metric) {
-        String base = ClientStatistic.base(
-                TargetCost.of(metric).map(TargetCost::metric).orElse(metric));
-        return of(base).declared() && (base.startsWith("personal") || base.startsWith("own"));
-    }
-
-    /** Whether it is known to. */
+    /** Whether a metric is known to read the common test set. */
     public static boolean isTestScore(String metric) {
         return of(metric).declared() && readsTestSet(metric);
     }

@@ -112,7 +112,7 @@ public final class ImageFolderReader {
         long[] told = {System.nanoTime()};
         return done -> {
             if (System.nanoTime() - told[0] <= PROGRESS_NANOS) return;
-            Notice.PROGRESS.print(name + ": read " + done + " of " + files + " " + noun);
+            Notice.READING_IMAGES.print(name + ": read " + done + " of " + files + " " + noun);
             told[0] = System.nanoTime();
         };
     }

@@ -78,7 +78,7 @@ public final class Download {
         for (String address : remote.addresses())
             try {
                 if (announced)
-                    Notice.DOWNLOAD.print(
+                    Notice.FETCHING.print(
                             "Fetching " + remote.name() + " from " + address + "; terms: " + remote.terms());
                 fetchWithProgress(address, part, budget);
                 HeldFiles.move(part, target, StandardCopyOption.ATOMIC_MOVE);
@@ -105,9 +105,9 @@ public final class Download {
         progress.add(System.nanoTime(), size(part));
         try {
             fetch(address, part, progress);
-            if (announced || progress.isShown()) Notice.DOWNLOAD.write(progress.finalLine(size(part)));
+            if (announced || progress.isShown()) Notice.FETCHING.write(progress.finalLine(size(part)));
         } finally {
-            if (progress.isShown()) Notice.DOWNLOAD.print("");
+            if (progress.isShown()) Notice.FETCHING.print("");
         }
     }
 
@@ -214,7 +214,7 @@ public final class Download {
             } catch (TimeoutException e) {
                 long size = size(part);
                 progress.add(System.nanoTime(), size);
-                Notice.DOWNLOAD.write(progress.line());
+                Notice.FETCHING.write(progress.line());
                 if (tooLarge(part))
                     throw new IOException("more than the " + remote.megabytes() + " MB that it may have");
                 progress.requireWithinBudget((long) remote.megabytes() * MEGABYTE);

@@ -42,7 +42,7 @@ public final class Failover {
                     waiting.sort(Comparator.comparingDouble(Attempt::secondsLeft));
                 } else failures.add(Reading.reason(e));
                 if (waiting.isEmpty()) throw new IOException(String.join(", then ", failures), e);
-                Notice.DOWNLOAD.print(name + " got " + Reading.reason(e) + "; "
+                Notice.OTHER_SOURCE.print(name + " got " + Reading.reason(e) + "; "
                         + (waiting.get(0).budget().equals(budget)
                                 ? "trying another source"
                                 : "going on with the fastest source that works"));

@@ -53,7 +53,7 @@ public final class FileLocks {
         }
         try (FileChannel process = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             if (!isLockedSoon(process)) {
-                Notice.PROGRESS.print("Waiting for another process that " + activity);
+                Notice.WAITING_FOR_PROCESS.print("Waiting for another process that " + activity);
                 process.lock();
             }
             work.run();
@@ -107,7 +107,7 @@ public final class FileLocks {
             if (locked[0] || Thread.currentThread().isInterrupted()) throw e;
             work.run();
             if (UNLOCKED.add(target))
-                Notice.MACHINE.print(
+                Notice.NO_LOCK.print(
                         file + " was written without a lock (" + e + "); let only one process at a time use it");
         } finally {
             if (interrupted) Thread.currentThread().interrupt();

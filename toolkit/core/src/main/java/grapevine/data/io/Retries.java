@@ -97,7 +97,7 @@ public final class Retries {
         Duration asked = failure instanceof ServerBusy busy ? busy.asked : Duration.ZERO;
         if (attempt >= ATTEMPTS || asked.compareTo(LONGEST) > 0 || Connections.untrusted(failure)) throw failure;
         if (!asked.isZero())
-            Notice.DOWNLOAD.print(address.getHost() + " is busy; waiting " + asked.toSeconds() + " s, as it asks");
+            Notice.SERVER_BUSY.print(address.getHost() + " is busy; waiting " + asked.toSeconds() + " s, as it asks");
         Thread.sleep(Math.max(asked.toMillis(), first.toMillis() << (attempt - 1)));
     }
 }

@@ -8,6 +8,7 @@ import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.Metric;
 import grapevine.core.StoppingRule;
+import grapevine.core.measures.TargetCost;
 import grapevine.lab.experiments.ExperimentSettings;
 import grapevine.lab.pictures.Origin;
 import grapevine.lab.running.Runner;
@@ -25,6 +26,7 @@ import grapevine.lab.warnings.UnusedExamples;
 import grapevine.lab.warnings.WarningLog;
 import grapevine.simulation.Simulation;
 import grapevine.simulation.local.PrivacyLedger;
+import grapevine.tasks.Segmentation;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +37,6 @@ import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tech.tablesaw.api.Table;
 
@@ -70,8 +71,21 @@ public final class LiveRun implements AutoCloseable {
      */
     public static LiveRun of(ExperimentSettings experiment, Lineage lineage, boolean forRounds) {
         LiveRun run = unchecked(experiment, lineage, forRounds);
-        run.loop.checkNamesOf(metric -> true);
-        return run;
+        return run.checked(() -> {
+            run.loop.checkNamesOf(metric -> true);
+            if (run.loop.task() instanceof Segmentation masks) masks.requireLogits();
+        });
+    }
+
+    /** This new run after checks that a stored one is spared, so that it opens. It is closed if they refuse it. */
+    private LiveRun checked(Runnable checks) {
+        try {
+            checks.run();
+            return this;
+        } catch (IllegalArgumentException refused) {
+            close();
+            throw refused;
+        }
     }
 
     private static LiveRun unchecked(ExperimentSettings experiment, Lineage lineage, boolean forRounds) {
@@ -128,13 +142,7 @@ public final class LiveRun implements AutoCloseable {
         Runner fork = runner.fork(next.setup(), this::recorded, notes, warnings);
         List<Metric> added = new ArrayList<>(next.setup().observation().metric());
         added.removeAll(runner.setup.observation().metric());
-        try {
-            fork.loop.checkNamesOf(added::contains);
-        } catch (IllegalArgumentException refused) {
-            fork.close();
-            throw refused;
-        }
-        return new LiveRun(next, fork);
+        return new LiveRun(next, fork).checked(() -> fork.loop.checkNamesOf(added::contains));
     }
 
     public synchronized void save(Path path) {
@@ -190,7 +198,6 @@ public final class LiveRun implements AutoCloseable {
             IntConsumer warning = round -> {
                 if (first[0]) runner.warnOfOptions(false);
                 first[0] = false;
-                runner.noteAbsentTime();
                 events.afterRound();
                 afterRound.accept(round);
             };
@@ -284,8 +291,11 @@ public final class LiveRun implements AutoCloseable {
     /** The history for a chart: with metrics that are derived, such as {@code accuracy_min}, and a note on their precision. */
     public synchronized History historyWith(String... metrics) {
         History all = runner.historyWith(metrics);
-        return MissingSeeds.with(
-                all, Stream.of(metrics).flatMap(runner::limits).distinct().collect(Collectors.joining("; ")));
+        int interval = Stream.of(metrics)
+                .mapToInt(metric -> runner.targets.interval(loop.history(), metric))
+                .max()
+                .orElse(1);
+        return MissingSeeds.with(all, TargetCost.coarseness(interval));
     }
 
     public synchronized Origin.Part part(String name) {

@@ -11,7 +11,6 @@ import grapevine.core.measures.MetricTable;
 import grapevine.core.text.RoundText;
 import grapevine.lab.report.ThinnedHistory;
 import grapevine.lab.running.TestingHint;
-import grapevine.lab.setup.ClientSample;
 import grapevine.machine.gpu.Devices;
 import grapevine.simulation.Simulation;
 import java.util.Collection;
@@ -82,7 +81,6 @@ public final class RunProgress {
         return metric
                 + String.format(Locale.ROOT, " %.4g", history.last().mean(metric))
                 + TestSample.remark(history.last(), metric)
-                + ClientSample.remark(run.runner.setup, history.last(), metric)
                 + deviceNote(List.of(run));
     }
 

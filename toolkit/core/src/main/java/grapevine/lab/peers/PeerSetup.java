@@ -80,8 +80,7 @@ public interface PeerSetup {
      * @param test further rows to test on; null: a fifth of the table is held out
      * @param source examples that need no encoding; null if there is a table
      * @param splitByPosition whether the examples and the checksum are those of release 0.4.0, so that its checkpoints go
-     *     on. It then takes every file that 0.4.0 took, and does not repeat the warnings about the number of examples and
-     *     the test file
+     *     on. It then takes every file that 0.4.0 took, and does not repeat the warning about the number of examples
      * @param rules how the examples of the site's checkpoint were read
      */
     PeerSetup atSite(

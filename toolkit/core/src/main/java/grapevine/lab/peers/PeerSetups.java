@@ -158,16 +158,17 @@ public final class PeerSetups {
         requireNoHoldOut(from);
     }
 
-    private static void warnOfSampleOnly(FromData from) {
+    private static void refuseSampleOnly(FromData from) {
         Stream.of(
                         from.partition().equals(from.data().partition()) ? null : from.partition(),
                         from.imbalance(),
                         from.corruption())
                 .filter(Objects::nonNull)
-                .forEach(
-                        option -> Notice.PEER_SETTING.print(
-                                Text.of(option)
-                                        + " concerns only the plan's sample, since each site trains on its own rows as they are; leave it out."));
+                .forEach(option -> {
+                    throw new IllegalArgumentException(
+                            "a plan needs sites that train on their own rows as they are, got " + Text.of(option)
+                                    + ", which would concern only its sample; leave it out");
+                });
     }
 
     private static boolean scalesBySite(Object part) {
@@ -317,10 +318,11 @@ public final class PeerSetups {
 
         @Override
         public Portable portable() {
-            Setup sent = setup.with(Observation::metric).to(List.of());
-            for (Metric metric : setup.observation().metric())
-                Notice.PEER_SETTING.print("The sites take only the usual measurements, and not metric("
-                        + Text.of(metric) + "); leave it out of a plan.");
+            List<Metric> metrics = setup.observation().metric();
+            if (!metrics.isEmpty())
+                throw new IllegalArgumentException("a plan needs only the usual measurements, got metric("
+                        + Text.of(metrics.getFirst()) + "), which sites do not take; leave it out");
+            Setup sent = setup;
             List<Integer> sizes = List.of();
             if (setup.learning() instanceof FromData from) {
                 require(
@@ -338,7 +340,7 @@ public final class PeerSetups {
                 if (anywhere) sizes = sizes(from.shares(setup.topology().clients(), false, setup.streams()));
                 else {
                     requireFitForSites(setup, from);
-                    warnOfSampleOnly(from);
+                    refuseSampleOnly(from);
                 }
                 FromData learning = anywhere
                         ? Change.of(Change.of(from, FromData::model).to(model), FromData::startFrom)
@@ -424,10 +426,11 @@ public final class PeerSetups {
                     : SiteExamples.of(known.description(), NestedSources.withRules(source, any -> rules), privacy);
             Dataset read = site.data();
             if (!splitByPosition) warnOfSize(read.train().size(), planned, promised);
-            if (!splitByPosition && test != null && site.testsOnTrainingExamples())
-                Notice.PEER_SETTING.print(
-                        "The training file " + table.getFileName() + " and the test file " + test.getFileName()
-                                + " share most of their rows, so the scores will look too good. Give other test rows, or none to have a fifth held out.");
+            // A site that goes on from a checkpoint reads leniently, and has to keep its examples.
+            if (!splitByPosition && !rules.lenient() && test != null && site.testsOnTrainingExamples())
+                throw new IllegalArgumentException("a site needs test rows that it does not train on, got "
+                        + test.getFileName() + ", which shares most of its rows with " + table.getFileName()
+                        + "; give other test rows, or none to have a fifth held out");
             List<String> uncovered = new ArrayList<>(site.notCovered());
             if (promised && poisons(client))
                 uncovered.add(
@@ -451,7 +454,7 @@ public final class PeerSetups {
             String effect = size > planned
                     ? "this site's steps are larger than planned."
                     : "this site's gradients are weaker against the noise.";
-            Notice.PEER_SETTING.print(
+            Notice.SITE_SIZE.print(
                     "The plan expects about " + planned + " training examples here, and there are " + size
                             + ". Check the data; "
                             + (privacy

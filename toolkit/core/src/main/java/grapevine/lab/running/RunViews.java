@@ -143,16 +143,11 @@ public record RunViews(Runner run, Object experiment) {
 
     private ClientPictures pictured(String score) {
         double[][] models = run.loop.models(RunViews::used);
-        double[] tested = run.loop.latestFull().values().get(score);
         CrashedClients crashed = run.loop.latest().crashed();
         return new ClientPictures(
                 models,
                 score,
-                tested.length == models.length
-                        ? tested
-                        : run.loop
-                                .measure(now -> now.task().evaluate(used(now)))
-                                .get(score),
+                run.loop.latestOfEveryClient().values().get(score),
                 crashed == null ? List.of() : crashed.clients());
     }
 

@@ -10,7 +10,6 @@ import grapevine.core.StoppingRule;
 import grapevine.core.evaluation.TestSample;
 import grapevine.core.measures.TargetCost;
 import grapevine.lab.code.Text;
-import grapevine.lab.setup.ClientSample;
 import grapevine.lab.setup.ExperimentMetrics;
 import grapevine.lab.setup.Lineage;
 import grapevine.lab.setup.Setup;
@@ -196,14 +195,12 @@ public final class Stopping implements AutoCloseable {
                 && List.of("loss", "validationLoss", "trainingLoss").contains(rule.metric()))
             kept += " The rule has watched the task's loss, and not your own.";
         String coarse = best == null && interval > 1 ? " It was " + TargetCost.coarseness(interval) + "." : "";
-        (stopped ? Notice.STOPPED : Notice.NO_PROGRESS)
+        (stopped ? Notice.STOPPED : Notice.RULE_NOT_MET)
                 .print(label + end + ": " + rule.metric() + " is " + value(last) + "." + coarse + kept);
     }
 
     private String value(Measurement row) {
-        return String.format(Locale.ROOT, "%.4g", row.mean(rule.metric()))
-                + TestSample.remark(row, rule.metric())
-                + ClientSample.remark(setup, row, rule.metric());
+        return String.format(Locale.ROOT, "%.4g", row.mean(rule.metric())) + TestSample.remark(row, rule.metric());
     }
 
     /** Frees the copy. */

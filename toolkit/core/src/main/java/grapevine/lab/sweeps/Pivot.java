@@ -163,11 +163,11 @@ public record Pivot(List<Factor> down, Factor across, List<SeedRuns> cells) {
                 .toList();
     }
 
-    /** The sample of the test set on which a target was watched; final scores have none. */
+    /** The sample on which a target was watched; final scores have none. */
     public Optional<String> sample(String metric) {
         return TargetCost.of(metric).flatMap(target -> cells.stream()
                 .flatMap(cell -> cell.curves.values().stream())
-                .map(run -> TestSample.words(run.last().mean(TestSample.SIZE), target.metric()))
+                .map(run -> TestSample.words(run.last(), target.metric()))
                 .filter(words -> !words.isEmpty())
                 .findFirst());
     }

@@ -12,7 +12,6 @@ import grapevine.core.measures.SeedCount;
 import grapevine.core.measures.TargetCost;
 import grapevine.lab.report.LatexTable;
 import grapevine.lab.running.TargetSearch;
-import grapevine.lab.setup.ClientSample;
 import grapevine.lab.setup.ExperimentMetrics;
 import grapevine.lab.setup.Setup;
 import java.util.ArrayList;
@@ -132,15 +131,6 @@ public final class SeedRuns implements LatexTable.Entry, SeedAverages {
         if (TargetCost.of(metric).isEmpty()) return 1;
         beforeTarget.accept(metric);
         return derived.get(seed).interval(curves.get(seed), metric);
-    }
-
-    @Override
-    public String clientSample(String metric) {
-        return runs.values().stream()
-                .map(run -> ClientSample.words(setup.get(), run.last(), metric))
-                .filter(words -> !words.isEmpty())
-                .findFirst()
-                .orElse("");
     }
 
     /** The runs that end with a metric's score. A target is watched on the curve. */

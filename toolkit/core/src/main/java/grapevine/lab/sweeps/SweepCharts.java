@@ -213,8 +213,7 @@ record SweepCharts(Pivot pivot, Optional<Goal> goal, Supplier<String> origin) {
         Chart chart = ChartNotes.add(
                 named(Scores.along(goal.metric(), "learning rate", scores, runs), setting),
                 pivot.table().get(setting).values().stream()
-                        .flatMap(cell -> Stream.of(
-                                TargetCost.coarseness(cell.tuning.interval), cell.clientSample(goal.metric())))
+                        .map(cell -> TargetCost.coarseness(cell.tuning.interval))
                         .filter(words -> !words.isEmpty())
                         .distinct()
                         .toList());

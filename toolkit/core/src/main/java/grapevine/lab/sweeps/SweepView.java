@@ -65,7 +65,7 @@ public final class SweepView {
     public SweepPlot plot(String x, String... y) {
         requireBegun();
         SweepPlot plot = charts().plot(x, Arguments.required("plot", y).length == 0 ? new String[] {headline()} : y);
-        Stream.of(y).forEach(this::warnOfTuning);
+
         Stream.concat(Stream.of(x), Stream.of(y)).forEach(column -> notePrivacy(pivot.cells(), column));
         return plot;
     }
@@ -89,8 +89,7 @@ public final class SweepView {
         if (cell.runs.isEmpty())
             throw new IllegalStateException(
                     "average(setting, algorithm) needs a run that succeeded, got none; failures() says why");
-        String warning = "The average of " + cell + " covers only " + cell.missingSeeds() + ".";
-        if (!cell.missingSeeds().isEmpty() && notes.add(warning)) Notice.MISSING_RUNS.print(warning);
+
         return cell.averageCurves(plan.kept().toArray(String[]::new));
     }
 
@@ -224,7 +223,7 @@ public final class SweepView {
 
     /** The title of a table that shows a metric. */
     private String title(String shown, String metric) {
-        warnOfTuning(metric);
+
         String limits = limits(pivot.cells(), metric);
         return shown
                 + (limits.isEmpty() ? "" : " (" + limits + ")")
@@ -239,14 +238,6 @@ public final class SweepView {
                 .max()
                 .orElse(1);
         return interval > 1 ? " (" + TargetCost.coarseness(interval) + ")" : "";
-    }
-
-    private void warnOfTuning(String metric) {
-        if (!MetricTable.isPersonal(metric) || tunedBy().stream().allMatch(MetricTable::isPersonal)) return;
-        String warning = "warning: " + metric + " scores personal models, but the sweep was tuned by "
-                + String.join(" or ", tunedBy()) + "; " + (Goal.of(metric).highest() ? "highest" : "lowest") + "(\""
-                + metric + "\") on the sweep tunes for them.";
-        if (notes.add(warning)) Notice.DOUBTFUL_TUNING.print(warning);
     }
 
     /** Whether the highest value is best, as the user has said or else by the table of metrics. */
@@ -274,7 +265,7 @@ public final class SweepView {
     public String latexTable(String metric, String label, DoubleFunction<String> format) {
         Arguments.required("latex", label);
         requireMeasured(metric);
-        warnOfTuning(metric);
+
         return tables().latex(metric, plan.described().goal(), format)
                 .text(plan.length(), plan.described().budgets() != null, plan.seeds().length, label, remarks(metric));
     }

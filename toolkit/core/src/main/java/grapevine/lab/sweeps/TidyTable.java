@@ -1,6 +1,5 @@
 package grapevine.lab.sweeps;
 
-import grapevine.base.Notice;
 import grapevine.base.Records;
 import grapevine.charts.csv.NumberFormats;
 import grapevine.charts.tidy.Factor;
@@ -29,16 +28,17 @@ final class TidyTable {
     private Table table;
     private final List<SeedRuns> cells = new ArrayList<>(); // of each row
     private final List<Long> seeds = new ArrayList<>();
+    private final List<String> gaps = new ArrayList<>(); // the runs without rows
     private int keys; // the columns before the measurements
 
-    /** With these derived metrics too. It warns of the runs that have no rows. */
+    /** With these derived metrics too. Its name counts the runs that have no rows. */
     public TidyTable(Pivot pivot, String... metrics) {
         this(pivot);
         table = measurements();
         addMeasurements(metrics);
     }
 
-    /** The final scores, with a row for each cell, seed and client. It warns of runs that were published without them. */
+    /** The final scores, with a row for each cell, seed and client. Its name says which runs were published without them. */
     public static Table ofClients(Pivot pivot, List<String> metrics) {
         TidyTable all = new TidyTable(pivot);
         ClientScores scores = new ClientScores(metrics);
@@ -54,21 +54,16 @@ final class TidyTable {
                 !all.cells.isEmpty(),
                 "clients() needs runs with a score for each client, got only means, as published runs have;"
                         + " run the sweep without reuse(file), or name your own metric in clients(metrics)");
-        if (!withoutClients.isEmpty())
-            Notice.MISSING_RUNS.print("Published runs have only means, and no rows for clients: "
-                    + String.join("; ", withoutClients) + ".");
+
+        withoutClients.forEach(cell -> all.gaps.add(cell + ": published without clients"));
         all.table = scores.table();
         return all.typed();
     }
 
     private TidyTable(Pivot pivot) {
         this.pivot = pivot;
-        List<String> gaps = pivot.ordered().stream()
-                .filter(cell -> !cell.missingSeeds().isEmpty())
-                .map(cell -> cell + ": " + cell.missingSeeds())
-                .toList();
-        if (!gaps.isEmpty())
-            Notice.MISSING_RUNS.print("Only the runs that ended have rows. " + String.join("; ", gaps) + ".");
+        for (SeedRuns cell : pivot.ordered())
+            if (!cell.missingSeeds().isEmpty()) gaps.add(cell + ": " + cell.missingSeeds());
     }
 
     private void addMeasurements(String... metrics) {
@@ -117,6 +112,7 @@ final class TidyTable {
                     .mapToObj(rate -> Level.of("", rate))
                     .findAny());
         insert(LongColumn.create("seed", seeds.stream().mapToLong(seed -> seed)));
+        if (!gaps.isEmpty()) table.setName(table.name() + " (" + String.join("; ", gaps) + ")");
         return NumberFormats.plain(table);
     }
 

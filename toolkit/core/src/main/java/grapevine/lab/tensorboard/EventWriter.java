@@ -89,8 +89,9 @@ public final class EventWriter {
             work.run();
         } catch (IOException e) {
             if (warned || FileLocks.isInterruptedWait(e)) return; // the next write catches up
-            Notice.NOT_SAVED.print("warning: " + RunFolder.UNWRITABLE + Objects.requireNonNullElse(place, folder.path())
-                    + ": " + e + "; the run goes on, and tries again at each measurement.");
+            Notice.EVENTS_NOT_WRITTEN.print(
+                    "warning: " + RunFolder.UNWRITABLE + Objects.requireNonNullElse(place, folder.path()) + ": " + e
+                            + "; the run goes on, and tries again at each measurement.");
             warned = true;
         }
     }

@@ -3,7 +3,6 @@ package grapevine.machine.engines;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDScope;
 import ai.djl.pytorch.engine.PtNDArray;
-import grapevine.base.Notice;
 import java.lang.ref.Reference;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -26,13 +25,6 @@ public final class PinnedOperands {
     private static final Field ARRAYS = field(NDScope.class, IdentityHashMap.class),
             BUFFER = field(PtNDArray.class, ByteBuffer.class);
 
-    static {
-        if (!possible())
-            Notice.MACHINE.print(
-                    "warning: this version of DJL cannot be made to keep Java's numbers until the backward"
-                            + " pass, so a layer such as x.mul(0.5) may get wrong gradients; use the version in Grapevine's pom.xml");
-    }
-
     private PinnedOperands() {}
 
     /** Whether this version of DJL has the fields. */
@@ -42,7 +34,9 @@ public final class PinnedOperands {
 
     /** Does a forward and a backward pass on this thread. */
     public static <T> T during(Supplier<T> passes) {
-        if (!possible()) return passes.get();
+        if (!possible())
+            throw new IllegalStateException(
+                    "gradients need a DJL that can keep Java's numbers until the backward pass, got another version; use the one in Grapevine's pom.xml");
         Buffers buffers = new Buffers();
         try (NDScope scope = new NDScope()) {
             ARRAYS.set(scope, buffers);

@@ -6,7 +6,6 @@ import ai.djl.engine.EngineException;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.Shape;
 import ai.djl.util.Utils;
-import grapevine.base.Notice;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -87,8 +86,7 @@ public final class Devices {
     /** Readies PyTorch's start on the CPU, unless it has started or a GPU is chosen. */
     private static synchronized void prepareCpu() {
         if (torchStarted || chosen().filter(Device::isGpu).isPresent()) return;
-        TorchFolder.misnamed()
-                .ifPresent(fault -> Notice.MACHINE.print("Warning: " + fault + ". Runs on the CPU ignore it."));
+
         Optional<TorchFolder> named = TorchFolder.named();
         named.ifPresent(TorchFolder::useOnCpu);
         namedForCpu = named.isPresent();

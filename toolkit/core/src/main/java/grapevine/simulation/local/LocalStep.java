@@ -387,9 +387,8 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
             int[] rows = working(from);
             if (rows.length == 0) continue; // a real peer with fewer steps than others
             try (NDManager scratch = scope.newSubManager()) {
-                int first = from, end = to;
                 NDArray Y = Rows.some(all, rows, scratch);
-                Rows.write(all, ownWork(() -> descend(Y, rows, first, end, learningRate, drawing)), rows);
+                Rows.write(all, descend(Y, rows, from, to, learningRate, drawing), rows);
             }
         }
         return fusion.adopt(all);
@@ -603,20 +602,13 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
     private NDArray forRows(NDArray X, int[] rows, UnaryOperator<NDArray> compute) {
         if (rows.length == clients.length) return owned(compute.apply(Fusion.read(X)), X);
         return inScratch(X, scratch -> {
-            NDArray own = Rows.some(Fusion.read(X), rows, scratch), some = ownWork(() -> compute.apply(own));
+            NDArray own = Rows.some(Fusion.read(X), rows, scratch), some = compute.apply(own);
             some.attach(scratch);
             NDArray all =
                     scratch.zeros(new Shape(clients.length, some.getShape().get(1)), some.getDataType());
             Rows.write(all, some, rows);
             return all;
         });
-    }
-
-    private NDArray ownWork(Supplier<NDArray> work) {
-        long start = System.nanoTime();
-        NDArray made = work.get();
-        run.countOwnWork(System.nanoTime() - start);
-        return made;
     }
 
     /** Frees all of a computation but its result, which moves to the manager of {@code like}. */

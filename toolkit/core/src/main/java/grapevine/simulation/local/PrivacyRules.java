@@ -79,7 +79,7 @@ public final class PrivacyRules {
         try {
             checkRounds(plan);
         } catch (IllegalArgumentException refused) {
-            Notice.WEAK_PRIVACY.print("The epsilon of this run may be too small, and only a fork can go on: "
+            Notice.OLD_EPSILON.print("The epsilon of this run may be too small, and only a fork can go on: "
                     + refused.getMessage() + ".");
         }
     }
@@ -91,7 +91,7 @@ public final class PrivacyRules {
 
     private void warnOfDelta(double delta, int protectedOnes, String what) {
         if (delta * protectedOnes >= 1)
-            Notice.WEAK_PRIVACY.print(promise + " has delta = " + delta + ", which allows one of the " + protectedOnes
+            Notice.LARGE_DELTA.print(promise + " has delta = " + delta + ", which allows one of the " + protectedOnes
                     + " "
                     + what + " to be given away whatever epsilon is; choose a delta well below 1 / " + protectedOnes
                     + ".");

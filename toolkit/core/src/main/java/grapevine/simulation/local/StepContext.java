@@ -21,7 +21,4 @@ public interface StepContext {
 
     /** N, the training samples of all clients. */
     double totalSamples();
-
-    /** Counts time that went into the rows of the participants alone, while a step had those of absent clients too. */
-    void countOwnWork(long nanoseconds);
 }

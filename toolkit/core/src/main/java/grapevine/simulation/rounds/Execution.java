@@ -73,8 +73,6 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
     final TraceLimits trace;
     final RoundClock clock;
     final TrafficTotals traffic;
-    final Turnout turnout;
-    final AbsentClientsTime absentTime;
     final OptimizerBuffers buffers;
     final ClientMemory clientMemory;
     final Optional<ClientRun> clientRun; // if the algorithm is written client by client
@@ -110,10 +108,8 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
         if (plan.served() && plan.task() instanceof NetworkTask task) task.poolStatistics(new Uploaders(this)::all);
         trace = new TraceLimits(plan);
         clock = new RoundClock(plan, trace, base);
-        turnout = new Turnout(plan);
         traffic = new TrafficTotals(plan.clients());
         cohorts = CohortRules.of(plan, base);
-        absentTime = new AbsentClientsTime(plan, cohorts);
         ledger = Optional.ofNullable(PrivacyLedger.of(plan));
         localColumns = plan.training().localColumns(plan.task(), plan.task()::parameterNames);
         usage = new UsageRecorder(
@@ -399,11 +395,6 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
                     .mapToDouble(plan.task()::samples)
                     .sum();
         return totalSamples;
-    }
-
-    @Override
-    public final void countOwnWork(long nanoseconds) {
-        absentTime.countOwnWork(nanoseconds);
     }
 
     @Override

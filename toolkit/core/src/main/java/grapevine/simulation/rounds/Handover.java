@@ -3,39 +3,37 @@ package grapevine.simulation.rounds;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import grapevine.base.Records;
-import grapevine.checkpoint.parts.SavedNetwork.Use;
 import grapevine.core.Algorithm;
 import grapevine.core.LocalOptimizer;
 import grapevine.machine.fusion.SparseRows;
 import grapevine.simulation.clients.OptimizerIdentity;
-import grapevine.simulation.plan.ByzantineClients;
 import grapevine.simulation.state.Rows;
 import grapevine.simulation.state.States;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.IntStream;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Lets one execution go on from where another one is, under a plan that may differ. The other stays as it is. */
 public final class Handover<S extends Record & Algorithm.State> {
     private final Execution<?> from;
     private final Execution<S> to;
-    private final List<String> notes = new ArrayList<>();
+    private final Consumer<String> lost;
 
-    private Handover(Execution<?> from, Execution<S> to) {
+    private Handover(Execution<?> from, Execution<S> to, Consumer<String> lost) {
         this.from = from;
         this.to = to;
+        this.lost = lost;
     }
 
-    /** Returns a sentence for each thing that could not be carried over. */
-    public static <S extends Record & Algorithm.State> List<String> of(Execution<?> from, Execution<S> to) {
-        Handover<S> handover = new Handover<>(from, to);
-        handover.run();
-        return handover.notes;
+    /** Returns a sentence if the algorithm starts anew, and names to {@code lost} all else that is not carried over. */
+    public static <S extends Record & Algorithm.State> Optional<String> of(
+            Execution<?> from, Execution<S> to, Consumer<String> lost) {
+        return new Handover<>(from, to, lost).run();
     }
 
-    private void run() {
+    private Optional<String> run() {
         boolean kept = stateFits();
         NDManager fresh = to.here().newSubManager();
         to.replace(
@@ -43,19 +41,16 @@ public final class Handover<S extends Record & Algorithm.State> {
                 from.round());
         to.startAlgorithmAt(kept ? from.algorithmStart() : from.round());
         to.traffic.replace(from.traffic.messages, from.traffic.bytes, from.traffic.ofClients());
-        if (!kept) notes.add(restart());
+
         if (kept) to.clientMemory.restore(from.clientMemory.save());
         else to.clientMemory.keepFrozenOf(from.clientMemory);
         carryBuffers(kept);
-        if (!kept
-                && from.clientMemory.entries().keySet().stream()
-                        .anyMatch(key -> key.kind() != Use.MARK && key.kind() != Use.FROZEN))
-            notes.add("The earlier algorithm's memory and further networks are left behind.");
+
         to.ledger.ifPresent(spent -> spent.restore(from.ledger.orElseThrow().save()));
         boolean messages = kept && sameMessages();
         to.options.continueAfter(
                 messages && from.options.passed() && from.plan.training().equals(to.plan.training()));
-        to.continueFrom(from, messages, notes::add);
+        to.continueFrom(from, messages, lost);
         to.history().lacksReferences = messages
                 && to.round() > to.algorithmStart()
                 && to.plan.measuresUpdates()
@@ -64,22 +59,8 @@ public final class Handover<S extends Record & Algorithm.State> {
         if (kept
                 && !messages
                 && from.plan.channel().remembers()
-                && to.plan.channel().remembers())
-            notes.add(
-                    "Compression forgets its earlier errors and copies, since an option has changed that may decide what is sent.");
-        if (messages && changesAttackInTransit())
-            notes.add("The earlier attack no longer applies to the messages in transit.");
-    }
-
-    /** Late messages are forged when they arrive. */
-    private boolean changesAttackInTransit() {
-        ByzantineClients before = from.plan.attackers();
-        return before != null
-                && !before.equals(to.plan.attackers())
-                && IntStream.range(
-                                Math.max(0, from.round() - Math.min(from.plan.lateness(), to.plan.lateness())),
-                                from.round())
-                        .anyMatch(before::activeIn);
+                && to.plan.channel().remembers()) lost.accept("the errors and copies of the compression");
+        return kept ? Optional.empty() : Optional.of(restart());
     }
 
     /** Whether the algorithm and the local layers are the same, and the hyperparameters give the state the same shape. */
@@ -136,6 +117,6 @@ public final class Handover<S extends Record & Algorithm.State> {
     }
 
     private void noteZero(LocalOptimizer optimizer) {
-        notes.add("The buffers of " + optimizer.getClass().getSimpleName() + " start at zero.");
+        lost.accept("the buffers of " + optimizer.getClass().getSimpleName());
     }
 }

@@ -236,7 +236,7 @@ public final class MemoryCheck {
 
     private void warn(double bytes) {
         if (!warned)
-            Notice.MACHINE.print(
+            Notice.LOW_MEMORY.print(
                     "This run needs " + need(bytes) + ", and may need twice as much; there are " + limit + ".");
         warned = true;
     }

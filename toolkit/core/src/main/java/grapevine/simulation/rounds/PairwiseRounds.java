@@ -388,8 +388,7 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
         PairwiseRounds<?> before = (PairwiseRounds<?>) other;
         own();
         forgetBegun();
-        if (memory.continueFrom(before.memory, round(), messages) > 0)
-            notes.accept("Messages that were overtaken are lost.");
-        if (events.continueFrom(before.events)) notes.accept("Exchanges that had begun are abandoned.");
+        if (memory.continueFrom(before.memory, round(), messages) > 0) notes.accept("the messages that were overtaken");
+        if (events.continueFrom(before.events)) notes.accept("the exchanges that had begun");
     }
 }

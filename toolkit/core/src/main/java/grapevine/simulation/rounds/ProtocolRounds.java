@@ -122,7 +122,7 @@ public final class ProtocolRounds implements RunPlan.RunningProtocol {
     void warnIfStopped(int t) {
         if (after(t + 1).outcome().averaged().isEmpty()
                 && (t == 0 || !after(t).outcome().averaged().isEmpty()))
-            Notice.NO_PROGRESS.print(
+            Notice.NO_AGGREGATOR.print(
                     "round " + (t + 1) + ": training stops, since no trained model reached an aggregator"
                             + " that survived the round; more aggregators make this rarer");
     }

@@ -226,7 +226,7 @@ public final class RoundClock {
         unfinished = unfinished.stream()
                 .map(job -> new ClientJob(job.client(), job.round(), job.start(), other.time(), false, job.downloads()))
                 .toList();
-        return Optional.of("The clients that were still working for the buffer give up, since their work has changed.");
+        return Optional.of("the unfinished work for the buffer");
     }
 
     /** The settings on which the ends of the unfinished jobs depend. */

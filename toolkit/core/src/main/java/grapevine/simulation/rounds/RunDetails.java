@@ -105,16 +105,6 @@ public abstract class RunDetails {
         return MetricValues.notPerClient(metrics, execution());
     }
 
-    /** A sentence, once, if a server has got few of the uploads that it asked for. Without the counts, it suits many runs. */
-    public final Optional<String> turnoutNote(boolean withCounts) {
-        return execution().turnout.note(withCounts);
-    }
-
-    /** A sentence if clients that do not take part have taken most of the time so far. */
-    public final Optional<String> absentTimeNote() {
-        return execution().absentTime.note();
-    }
-
     /** Lets a function refuse a round, by what the algorithm has used, before the round takes effect. */
     public final void checkUsage(Consumer<AlgorithmUsage> check) {
         execution().options.add(check);

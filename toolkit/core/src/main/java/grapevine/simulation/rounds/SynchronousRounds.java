@@ -89,7 +89,6 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
         private Optional<Cohort> cohort; // the clients whose rows the algorithm gets, unless it gets all
         private Optional<MessageLog.Page> page = Optional.empty();
         private Runnable restoreThreads = () -> {};
-        private long start; // nanoseconds
         private Work work;
         private Durations durations;
 
@@ -115,7 +114,6 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
         }
 
         private boolean attempt() {
-            start = System.nanoTime();
             cohort.ifPresent(some -> restoreThreads = Parallel.beginAlone(
                     plan.engine(), some.clients().length * state().models().size(1)));
             page = newPage();
@@ -172,10 +170,8 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
         public void count() {
             if (!work.sent.toDropouts.isEmpty())
                 for (int client : outcome.dropouts()) traffic.addJob(client, 0, work.sent.toDropouts);
-            turnout.count(outcome);
             traffic.add(work.sent, plan.mixing().timeline().selects() ? new double[0] : durations.busy);
             peer().ifPresent(real -> traffic.replace(real.messagesSent(), real.bytesSent(), null));
-            if (cohort.isEmpty()) absentTime.countRound(System.nanoTime() - start, outcome);
         }
 
         @Override
@@ -427,7 +423,7 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
         clock.continueFrom(other, messages).ifPresent(notes);
         int lost = memory.continueFrom(((SynchronousRounds<?>) other).memory, round(), messages);
         if (lost > 0)
-            notes.accept("The messages of " + (lost == 1 ? "one round" : lost + " rounds") + " are lost in transit"
-                    + (sharesInTransit() ? ", except for their shares." : "."));
+            notes.accept("the messages of " + (lost == 1 ? "one round" : lost + " rounds") + " in transit"
+                    + (sharesInTransit() ? ", except for their shares" : ""));
     }
 }

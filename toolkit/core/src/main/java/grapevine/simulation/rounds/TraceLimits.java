@@ -74,7 +74,7 @@ public final class TraceLimits {
     public boolean stopsAt(int round, double time) {
         if (nextRound(round, time) < Intervals.NEVER) return false;
         if (!toldOfEnd)
-            Notice.NO_PROGRESS.print("warning: " + trace + " leaves nobody to work from the time " + work().end()
+            Notice.TRACE_ENDS.print("warning: " + trace + " leaves nobody to work from the time " + work().end()
                     + " on, so training stops.");
         toldOfEnd = true;
         return true;
@@ -102,7 +102,7 @@ public final class TraceLimits {
     /** Tells the user that an asynchronous run cannot reach this time. */
     public void warnIfEndsBefore(double time) {
         if (events().end() < time)
-            Notice.NO_PROGRESS.print("warning: " + trace + " has no two neighbours online from the time "
+            Notice.TRACE_ENDS.print("warning: " + trace + " has no two neighbours online from the time "
                     + events().end() + " on, so the run stops there.");
     }
 
@@ -113,7 +113,7 @@ public final class TraceLimits {
                 && !plan.pairwise()
                 && round > 0
                 && online().anyClient().end() == round)
-            Notice.NO_PROGRESS.print(
+            Notice.TRACE_ENDS.print(
                     "warning: " + trace + " has no client online from round " + round + " on, so training stops.");
     }
 }

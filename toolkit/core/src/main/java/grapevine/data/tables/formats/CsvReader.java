@@ -185,11 +185,11 @@ final class CsvReader {
                 TypedRows.requireNoInterrupt();
                 input.budget().requireText(table, text.share());
                 if (large && (int) (10 * text.share()) > tenths)
-                    Notice.PROGRESS.write("\rReading " + input.file().getFileName() + ": " + 10 * ++tenths + " %");
+                    Notice.READING_TABLE.write("\rReading " + input.file().getFileName() + ": " + 10 * ++tenths + " %");
             }
         } finally {
             if (tenths > 0)
-                Notice.PROGRESS.print("\rReading " + input.file().getFileName() + ": " + table.rows() + " rows");
+                Notice.READING_TABLE.print("\rReading " + input.file().getFileName() + ": " + table.rows() + " rows");
         }
         filter.finish();
     }

@@ -129,7 +129,7 @@ final class TypedRows implements AutoCloseable {
         input.budget().requireText(table, share);
         if (characters >= LARGE * share && (int) (10 * share) > tenths) {
             tenths = (int) (10 * share);
-            Notice.PROGRESS.write("\rReading " + input.file().getFileName() + ": " + 10 * tenths + " %");
+            Notice.READING_TABLE.write("\rReading " + input.file().getFileName() + ": " + 10 * tenths + " %");
         }
     }
 
@@ -186,6 +186,6 @@ final class TypedRows implements AutoCloseable {
     @Override
     public void close() {
         if (tenths > 0)
-            Notice.PROGRESS.print("\rReading " + input.file().getFileName() + ": " + table.rows() + " rows");
+            Notice.READING_TABLE.print("\rReading " + input.file().getFileName() + ": " + table.rows() + " rows");
     }
 }

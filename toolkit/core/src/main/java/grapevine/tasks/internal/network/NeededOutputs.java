@@ -32,16 +32,9 @@ public record NeededOutputs(Outputs kind, Shape shape, String words) {
         String call = NamedBlock.call(block);
         BlockAdapter adapter = found.orElseThrow(() -> new IllegalArgumentException(call + " needs " + words
                 + ", got the shape " + Arrays.toString(made) + " for a batch of " + batch + remedy(made)));
-        if (endsInSigmoid(block)) {
-            String needs = call + " needs to give logits, got a model that ends in a sigmoid, so that every ";
-            if (adapter.oneLogit() || kind == Outputs.LABELS)
-                throw new IllegalArgumentException(needs + "output would count as yes; leave that layer out");
-            // Only a warning, since saved runs of such models go on.
-            if (kind == Outputs.MASK)
-                Notice.UNSUITED_MODEL.print(needs + "pixel counts as found; leave that layer out.");
-        }
+        if (adapter.oneLogit() || kind == Outputs.LABELS) requireLogits(block, "output would count as yes");
         if (kind == Outputs.TOKENS && adapter.isPlain() && adapter.shape().get(1) == shape.get(0))
-            Notice.UNSUITED_MODEL.print(
+            Notice.TOKENS_OR_CLASSES.print(
                     call + " has as many classes as tokens, and is read as (batch, tokens, classes); if its"
                             + " classes come first, transpose its output.");
         return adapter;
@@ -56,8 +49,12 @@ public record NeededOutputs(Outputs kind, Shape shape, String words) {
         return kind == Outputs.LABELS && tagging ? "; for a class per token, call target(Target.CLASSES)" : "";
     }
 
-    private static boolean endsInSigmoid(Block block) {
+    /** Refuses a block that ends in a sigmoid, with which every output would have the same sign. */
+    public static void requireLogits(Block block, String effect) {
         List<Block> layers = Stack.layers(block);
-        return !layers.isEmpty() && KnownFunction.SIGMOID.matches(layers.get(layers.size() - 1));
+        if (!layers.isEmpty() && KnownFunction.SIGMOID.matches(layers.getLast()))
+            throw new IllegalArgumentException(
+                    NamedBlock.call(block) + " needs to give logits, got a model that ends in a sigmoid, so that every "
+                            + effect + "; leave that layer out");
     }
 }

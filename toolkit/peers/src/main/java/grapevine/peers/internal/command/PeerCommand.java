@@ -77,10 +77,10 @@ public final class PeerCommand {
         try {
             status = new PeerCommand(List.of(arguments).subList(1, arguments.length)).run(arguments[0]) ? 0 : 1;
         } catch (IllegalArgumentException refused) {
-            Notice.COMMAND.print(refused.getMessage());
+            Notice.COMMAND_FAILED.print(refused.getMessage());
             status = 2;
         } catch (UncheckedIOException | IllegalStateException failed) {
-            Notice.COMMAND.print(failed.getMessage());
+            Notice.COMMAND_FAILED.print(failed.getMessage());
             status = 1;
         } finally {
             ended.complete(null);
@@ -135,7 +135,7 @@ public final class PeerCommand {
     private boolean save(String site, PeerRun run) {
         String result = run.toString().lines().findFirst().orElseThrow(); // the run has warned of the rest
         if (Thread.interrupted()) {
-            Notice.COMMAND.print(result + "\nIt was stopped; the same command goes on from here.");
+            Notice.COMMAND_STOPPED.print(result + "\nIt was stopped; the same command goes on from here.");
             return false;
         }
         System.out.println(result + "\n" + run.messages().printAll());

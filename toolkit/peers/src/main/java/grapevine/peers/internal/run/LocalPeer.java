@@ -50,7 +50,7 @@ final class LocalPeer {
             try {
                 System.in.transferTo(OutputStream.nullOutputStream());
             } catch (IOException closed) {
-                Notice.PEER_FAULT.print("the observer is gone: " + closed);
+                Notice.COMMAND_FAILED.print("the observer is gone: " + closed);
             }
             Runtime.getRuntime().halt(1);
         });

@@ -93,7 +93,7 @@ final class PeerProcesses implements AutoCloseable {
                                 + processes.length + " processes. It printed: "
                                 + log.substring(Math.max(0, log.length() - LOG_TAIL)));
             }
-            Notice.PEER.print("Peer " + client + " has died, and starts again from its checkpoint.");
+            Notice.PEER_RESTARTS.print("Peer " + client + " has died, and starts again from its checkpoint.");
             start(client);
         }
     }

@@ -42,7 +42,7 @@ public final class SiteNotices {
                 peer.simulation().round() < plan.terms().rounds() ? "Waiting for " : "Waiting for the last report of ";
         for (int site : missing) {
             String line = waiting + withProblem(site) + ".";
-            if (told.add(line)) Notice.PEER.print(line);
+            if (told.add(line)) Notice.WAITING_FOR_SITE.print(line);
         }
     }
 

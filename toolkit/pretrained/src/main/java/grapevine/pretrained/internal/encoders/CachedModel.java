@@ -79,7 +79,7 @@ public final class CachedModel {
         } catch (IOException e) {
             requireNoInterrupt();
             onDisk = false;
-            Notice.NOT_SAVED.print("The " + kind + " are not kept on disk: " + Reading.reason(e)
+            Notice.FEATURES_NOT_KEPT.print("The " + kind + " are not kept on disk: " + Reading.reason(e)
                     + "; let GRAPEVINE_FEATURES name another folder");
             return computed(input);
         }

@@ -135,7 +135,7 @@ public final class FeatureCache {
 
     private void warnNotKept(IOException e) {
         requireNoInterrupt();
-        Notice.NOT_SAVED.print("The features of " + name + " are not kept on disk: " + Reading.reason(e)
+        Notice.FEATURES_NOT_KEPT.print("The features of " + name + " are not kept on disk: " + Reading.reason(e)
                 + "; let GRAPEVINE_FEATURES name another folder");
     }
 
@@ -206,7 +206,7 @@ public final class FeatureCache {
     private void report(int before, double seconds) {
         int done = inputs.start(chunks.size());
         String left = String.format(Locale.ROOT, ", %.0f s left", seconds * (inputs.count() - done) / (done - before));
-        Notice.PROGRESS.write(String.format(
+        Notice.COMPUTING_FEATURES.write(String.format(
                 Locale.ROOT,
                 "\r%s: features of %,d of %,d %s%-16s",
                 name,
@@ -214,7 +214,7 @@ public final class FeatureCache {
                 inputs.count(),
                 inputs.noun(),
                 isComplete() ? "" : left));
-        if (isComplete()) Notice.PROGRESS.print("");
+        if (isComplete()) Notice.COMPUTING_FEATURES.print("");
     }
 
     private void requireNoInterrupt() {

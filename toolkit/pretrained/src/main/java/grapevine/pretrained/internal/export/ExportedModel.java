@@ -212,14 +212,6 @@ public final class ExportedModel {
         return FinalActivation.of(nodes, output);
     }
 
-    /** A warning if it gives probabilities, to which the loss applies a softmax or a sigmoid once more. */
-    public Optional<String> activationNotice() {
-        return activation()
-                .filter(FinalActivation::givesProbabilities)
-                .map(last -> "it ends in " + last
-                        + ", but the losses for classes and masks need logits; leave that layer out");
-    }
-
     /** How many numbers it gives for one example. */
     public long outputs() {
         return (long) output.size(1);

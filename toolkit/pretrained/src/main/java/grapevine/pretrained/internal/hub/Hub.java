@@ -102,7 +102,7 @@ public final class Hub {
         } catch (IOException unreachable) {
             if (Thread.currentThread().isInterrupted()) throw unreachable;
             commit = cached().orElseThrow(() -> unreachable);
-            Notice.DOWNLOAD.print(
+            Notice.HUB_UNREACHABLE.print(
                     name + " is taken from the cache; the hub was asked, with " + unreachable.getMessage());
             return confirmed(commit);
         }
@@ -262,7 +262,7 @@ public final class Hub {
         Connections anonymous = new Connections(new EnvironmentProxies());
         HttpResponse<Void> second = anonymous.head(address, settings.headTimeout());
         if (second.statusCode() == UNAUTHORIZED || second.statusCode() == FORBIDDEN) return answer;
-        Notice.DOWNLOAD.print(
+        Notice.TOKEN_REFUSED.print(
                 settings.endpoint() + " refused your token, so " + name + " is loaded without it; " + RENEW);
         connections = anonymous;
         return second;

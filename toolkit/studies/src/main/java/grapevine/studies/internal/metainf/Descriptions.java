@@ -1,6 +1,5 @@
 package grapevine.studies.internal.metainf;
 
-import grapevine.base.Notice;
 import grapevine.base.Quoted;
 import grapevine.studies.internal.Embeddings;
 import java.util.ArrayList;
@@ -51,9 +50,9 @@ public final class Descriptions {
         return vectors.computeIfAbsent(description, text -> {
             Map<String, Double> own = quantities.isEmpty() ? Map.of() : Quantities.of(text);
             if (!quantities.containsAll(own.keySet()))
-                Notice.UNSUITED_MODEL.print("warning: a number in \"" + Quoted.of(text)
-                        + "\" is ignored, since it stands by a word"
-                        + " that the timings do not use for one; write it as in \"" + Quoted.of(known.get(0)) + "\"");
+                throw new IllegalArgumentException(
+                        "a description needs its numbers by words that the timings use for one, got \""
+                                + Quoted.of(text) + "\"; write it as in \"" + Quoted.of(known.get(0)) + "\"");
             return DoubleStream.concat(
                             quantities.stream().mapToDouble(name -> Math.log1p(own.getOrDefault(name, 0.0))),
                             Arrays.stream(embeddings.of(text)))

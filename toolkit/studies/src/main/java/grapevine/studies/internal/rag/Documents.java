@@ -59,7 +59,7 @@ public final class Documents {
                 !sources.isEmpty(),
                 "DecentralizedRag.of(folder) needs a subfolder for each source, got none in " + folder);
         if (!others.isEmpty())
-            Notice.LEFT_OUT.print("Only .txt and .md files in subfolders are read; left out "
+            Notice.UNREAD_FILES.print("Only .txt and .md files in subfolders are read; left out "
                     + relative(folder, others.get(0))
                     + (others.size() > 1 ? " and " + (others.size() - 1) + " more" : ""));
         return sources;
