@@ -48,6 +48,7 @@ public final class OldData {
         return Stream.of(setup, read(setup, UP_TO_0_8))
                     .filter(one -> one.learning().hasChecksum(run.get("data").getAsString()))
                     .findFirst()
+                    .map(OldData::withAnyOutputs)
                     .orElse(setup);
         String checksum = run.has("data")
                 ? run.get("data").getAsString()

@@ -11,7 +11,6 @@ import grapevine.core.Metric;
 import grapevine.core.Schedule;
 import grapevine.core.Snapshot;
 import grapevine.core.gradients.PassTask;
-import grapevine.core.measures.TargetCost;
 import grapevine.core.traits.ReceivedMessage;
 import grapevine.data.Dataset;
 import grapevine.inference.TrainedModel;
@@ -23,7 +22,6 @@ import grapevine.lab.code.Text;
 import grapevine.lab.formats.Corrections;
 import grapevine.lab.report.FailedTraining;
 import grapevine.lab.report.FinalNumbers;
-import grapevine.lab.setup.ClientSample;
 import grapevine.lab.setup.ForkRules;
 import grapevine.lab.setup.FromData;
 import grapevine.lab.setup.Lineage;
@@ -226,12 +224,6 @@ public final class Runner implements AutoCloseable {
         AlgorithmUsage usage = ended ? loop.usage() : loop.usage().soFar();
         if (examined.add(usage)) optionWarnings.print(OptionWarnings.find(setup, new ObservedRun(() -> loop, usage)));
         loop.privacy().flatMap(PrivacyLedger::why).ifPresent(why -> optionWarnings.print(List.of(why)));
-        if (ended) loop.turnoutNote(true).ifPresent(optionWarnings::note);
-    }
-
-    /** Says once if clients that do not take part have taken most of the time so far. */
-    public void noteAbsentTime() {
-        if (optionWarnings != null) loop.absentTimeNote().ifPresent(optionWarnings::note);
     }
 
     /** A sentence if the loss has exploded or the models are at chance level; only once while that lasts. */
@@ -286,15 +278,6 @@ public final class Runner implements AutoCloseable {
         History history = loop.history();
         if (findsTargets) for (String metric : metrics) targets.repeat(history, metric, lineage);
         return targets.with(history, metrics);
-    }
-
-    /** What limits the precision of a metric, apart from a sample of the test set. */
-    public Stream<String> limits(String metric) {
-        History history = loop.history();
-        return Stream.of(
-                        TargetCost.coarseness(targets.interval(history, metric)),
-                        ClientSample.words(setup, history.last(), metric))
-                .filter(words -> !words.isEmpty());
     }
 
     /** The final mean of each metric; null if the last round could not be measured. */

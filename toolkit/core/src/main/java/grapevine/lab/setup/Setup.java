@@ -23,7 +23,6 @@ import grapevine.core.Promise;
 import grapevine.core.RandomStreams;
 import grapevine.core.ScheduledAttack;
 import grapevine.core.Subject;
-import grapevine.core.Task;
 import grapevine.core.networks.NetworkTask;
 import grapevine.core.traits.Contexts;
 import grapevine.core.traits.MixedArchitectures;
@@ -680,7 +679,7 @@ public record Setup(
                     Change.of(observation, Observation::metric).to(metrics),
                     ofRun,
                     runsOn(),
-                    subject(task));
+                    described());
         } catch (RuntimeException refused) {
             if (owned) task.close();
             throw refused;
@@ -722,11 +721,11 @@ public record Setup(
     }
 
     /** Describes a run for charts: algorithm, consensus operator, data, graph and other choices. */
-    private Subject subject(Task task) {
+    private Subject described() {
         List<String> setting = new ArrayList<>();
         if (learning instanceof FromData from) setting.add(from.source().load().name());
-        String sample = task.tested() < task.clients() ? " (" + task.tested() + " tested)" : "";
-        setting.add(topology.name() + sample);
+
+        setting.add(topology.name());
         for (Choice choice : Choice.all(this))
             if (choice.inSubtitle()) setting.add(DataFiles.withoutFolders(choice.label(), choice.value()));
         return new Subject(subject().method(), setting);

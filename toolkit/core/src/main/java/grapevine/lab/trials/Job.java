@@ -22,7 +22,6 @@ import grapevine.lab.store.RunNoise;
 import grapevine.lab.store.RunResult;
 import grapevine.lab.tensorboard.EventWriter;
 import grapevine.lab.tensorboard.RunFolder;
-import grapevine.lab.warnings.WarningLog;
 import grapevine.simulation.state.AlgorithmUsage;
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +57,6 @@ public record Job(
         Scoring scoring)
         implements ReuseCheck.Repeatable, Changeable<Job> {
     public static final long UNLIMITED = Long.MAX_VALUE;
-    private static final WarningLog NOTES = new WarningLog(); // each once, however many jobs there are
 
     public Job(String name, Setup setup, String data, int rounds, long budget) {
         this(name, setup, data, rounds, budget, 0, () -> null, List.of(), false, null);
@@ -139,8 +137,6 @@ public record Job(
             }
             boolean early = time > 0 || run.rounds() < rounds;
             if (early && (Thread.currentThread().isInterrupted() || (time == 0 && budget == UNLIMITED))) return null;
-            run.simulation().absentTimeNote().ifPresent(NOTES::note);
-            run.simulation().turnoutNote(false).ifPresent(NOTES::note);
             usage[0] = run.simulation().usage();
             if (run.runner.hasOwnObjective()) warning = "";
             history = kept.apply(run);
