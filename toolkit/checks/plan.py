@@ -29,6 +29,7 @@ DEFAULT_NOTEBOOKS = ["*.ipynb", "course/[0-9]*.ipynb"]  # the test of verify run
 COSTLY_NOTEBOOK = "pretrained.ipynb"  # it downloads models, and computes for minutes
 SHORTENED_NOTEBOOKS = ["explore.ipynb", "recipes.ipynb"]  # by their metadata, except in the long run
 QUICK_START = "quickstart.ipynb"
+TAUGHT_WARNINGS = {"LAB_WARNINGS": "taught"}  # only a cell with the metadata grapevine_warns may print one
 SECOND_TIER_TAGS = "slow,download"
 LEFT_OUT = """\
 Left out: the Java tests tagged slow or download; the other notebooks; the tests of the browser, the grader, the site,
@@ -149,16 +150,17 @@ class Plan:
         paths = sorted(found, key=lambda path: (path.parts[0] == "course", path))  # the lessons are short
         options = " ".join([*FIRST_COMPILER, os.environ.get("JDK_JAVA_OPTIONS", "")])
         environment = {"LAB_STRICT": "yes"} | ({} if self.long else {"JDK_JAVA_OPTIONS": options})
-        whole = {name: {"GRAPEVINE_SCALE": "notebook"} for name in SHORTENED_NOTEBOOKS if self.long}
+        own = {name: {"GRAPEVINE_SCALE": "notebook"} for name in SHORTENED_NOTEBOOKS if self.long}
+        own |= {str(path): TAUGHT_WARNINGS for path in paths if path.parts[0] == "course"}
         return [
-            Job("notebooks", str(path), [self.root / "lab", "run", "--solved", folder / path], None, environment | whole.get(str(path), {}))
+            Job("notebooks", str(path), [self.root / "lab", "run", "--solved", folder / path], None, environment | own.get(str(path), {}))
             for path in paths
             if left_out.isdisjoint(path.parts)
         ]
 
     def _quick_start(self, stage: str) -> Job:
         """It computes enough for Java's second compiler to pay off."""
-        return Job(stage, QUICK_START, [self.root / "lab", "run"], None, {"LAB_STRICT": "yes"})
+        return Job(stage, QUICK_START, [self.root / "lab", "run"], None, {"LAB_STRICT": "yes"} | TAUGHT_WARNINGS)
 
     def _python(self, stage: str, name: str) -> Job:
         job = self._unittest(stage, name, self.root / "toolkit/kernel/src/test/python" / f"{name}.py")

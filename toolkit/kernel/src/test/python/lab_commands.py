@@ -235,6 +235,14 @@ class Commands(LabCase):
         self.assertIn("Warning in cell 1, line 3", said)
         self.assertEqual(1, said.count("Warning in"))
 
+    def test_run_of_a_lesson_fails_at_a_warning_that_its_cell_does_not_teach(self):
+        self.environment["LAB_WARNINGS"] = "taught"
+        cells = [nbformat.v4.new_code_cell(f'System.err.println("{text}");') for text in ("expected", "surprise")]
+        cells[0].metadata["grapevine_warns"] = True
+        nbformat.write(nbformat.v4.new_notebook(cells=cells), self.folder / "a.ipynb")
+        said = self.lab("run", "--output=out", "a.ipynb", status=1)
+        self.assertIn("cell 2 of 2: a warning that the lesson does not teach: surprise", said)
+
     def test_run_sets_no_time_limit_at_the_scale_paper_unless_one_is_given(self):
         with mock.patch.object(sys, "path", [str(ROOT / "toolkit/kernel/src/wheel"), *sys.path]):
             from grapevine_kernel import cli

@@ -183,6 +183,9 @@ class _Execute(preprocessors.ExecutePreprocessor):
         printed = "".join(output.get("text", "") for output in cell.get("outputs", []))
         if os.environ.get("LAB_STRICT") == "yes" and REMARK.search(printed):
             raise ValueError(printed)
+        warned = "".join(output.text for output in cell.get("outputs", []) if output.get("name") == "stderr")
+        if warned and os.environ.get("LAB_WARNINGS") == "taught" and not cell.metadata.get("grapevine_warns"):
+            raise ValueError(f"a warning that the lesson does not teach: {warned}")
         return cell, resources
 
 

@@ -85,15 +85,17 @@ class GuideTest {
         assertTrue(PageExamples.hasResults(opening) || COMMAND.matcher(opening).find(), page);
     }
 
-    /** The example on MNIST runs only where that needs no download. */
+    /** The guide also prints only the warnings that it teaches. The example on MNIST runs only where that needs no download. */
     @Tag("long")
     @ParameterizedTest
     @MethodSource("pagesWithExamples")
     void theExamplesGiveTheValuesBelowThem(String page, @TempDir Path folder) throws IOException {
         Files.copy(DOCS.resolveSibling("notebooks/my.csv"), folder.resolve("my.csv"));
         String text = DataFolder.has("mnist") ? text(page) : text(page).replaceAll("```java[^`]*\"mnist\"[^`]*```", "");
-        for (PageExamples.Result result : new PageExamples(text, folder).results())
+        PageExamples examples = new PageExamples(text, folder);
+        for (PageExamples.Result result : examples.results())
             if (!agree(result.shown(), result.computed())) assertEquals(result.shown(), result.computed(), page);
+        if (page.startsWith("guide/")) assertEquals(List.of(), examples.untaughtWarnings(), page);
     }
 
     @Test

@@ -56,7 +56,21 @@ class ReadmeTest {
     void theJavaOfAPageRunsAsItStands(String page, @TempDir Path folder) throws IOException {
         Files.copy(ROOT.resolve("notebooks/my.csv"), folder.resolve("my.csv"));
         String text = Files.readString(ROOT.resolve(page)).replaceAll("run\\(\\d+\\)", "run(2)");
-        new PageExamples(text, folder).run();
+        PageExamples examples = new PageExamples(text, folder);
+        examples.run();
+        if (page.equals("README.md")) assertEquals(List.of(), examples.untaughtWarnings());
+    }
+
+    @Test
+    @Tag("slow")
+    void aWarningCountsAsTaughtOnlyIfTheTextBelowItsBlockSpeaksOfIt(@TempDir Path folder) throws IOException {
+        String block = "```java\ngrapevine.base.Notice.%s.print(\"%s\");\n```\n";
+        PageExamples page = new PageExamples(
+                block.formatted("LOW_MEMORY", "untaught") + block.formatted("STOPPED", "a note")
+                        + block.formatted("LOW_MEMORY", "taught") + "It prints a warning.",
+                folder);
+        page.run();
+        assertEquals(List.of("untaught"), page.untaughtWarnings());
     }
 
     /** Those that {@code GRAPEVINE_PAGES} names, or all. */
