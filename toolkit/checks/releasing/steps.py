@@ -21,8 +21,7 @@ LEARNING = [*CORE, *KERNEL, "toolkit/pretrained/src/main", "toolkit/studies/src/
 CODE = [*BUILD, ":(glob)toolkit/*/src/main/**", "toolkit/kernel/src/wheel"]
 OPTIONAL = {"peers": "Peers", "spark": "spark"}  # modules, and the word by which a notebook uses each
 RESULTS = ":(glob)notebooks/**/results/**"
-VERIFIED = "notebooks/*verified.txt"
-UNREAD = [":!notebooks/*.md", ":!notebooks/*.png", f":!{VERIFIED}"]  # what no notebook's numbers depend on
+UNREAD = [":!notebooks/*.md", ":!notebooks/*.png"]  # what no notebook's numbers depend on
 JUDGED, RECORDED = "notebooks/systems/results/claims", "toolkit/studies/src/test/resources/grapevine/claims"
 STORED = "toolkit/core/src/test/resources/stored"
 LISTS = {"records.txt", "noted.json"}  # the stored files that every release writes
@@ -85,7 +84,7 @@ class Steps:
 
     def _tests(self) -> list[Step]:
         """What is most likely to force a repair of the code, each part as soon as what it needs is written."""
-        judged = [RESULTS, RECORDED, "notebooks/systems/verdicts.md", f"{IMAGES}/verdicts.svg", f":!{VERIFIED}"]
+        judged = [RESULTS, RECORDED, "notebooks/systems/verdicts.md", f"{IMAGES}/verdicts.svg"]
         core, *others = (Step(f"tests:{name}", partial(self._test, part.stages), part.reads) for name, part in TESTS.items())
         systems = [*CODE, ".ci", "toolkit/checks/systems", "notebooks/quickstart.ipynb"]
         return [
@@ -101,7 +100,7 @@ class Steps:
     def _outputs(self) -> list[Step]:
         shown = [*CORE, "notebooks/*.ipynb", "notebooks/my.csv", "docs/guide", "docs/how-to", "docs/reference"]
         return [
-            Step("verify", self._verify, SAVED, [VERIFIED], f"List the results that hold in {self.version}"),
+            Step("verify", self._verify, SAVED),
             *map(self._notebook, self.repository.files("notebooks/*.ipynb")),
             Step("pictures", self._draw, shown, [IMAGES], f"Draw the manual's pictures with {self.version}", outputs_of),
             Step("review", lambda: None, ["notebooks/*.ipynb", IMAGES], part=outputs_of, pause=self._review),
@@ -143,9 +142,8 @@ class Steps:
             self.repository.run("./lab", "verify", "--download", "--minutes", "60")
             self.repository.run("./lab", "verify", "--download", "--minutes", "10", "notebooks/atlas.ipynb")
         except Stop as failed:
-            remedy = "If a difference is a correction, name it in the changelog, delete the files that hold these results, and commit"
-            raise Stop(f"{failed}. {remedy}; only they are then computed again") from failed
-        self._with_property("grapevine.verified", "OldResultsTest")
+            remedy = "If a difference is a correction, add it to CorrectedRule and the changelog, and commit"
+            raise Stop(f"{failed}. {remedy}; only the results that it concerns are then computed again") from failed
 
     def _notebook(self, name: str) -> Step:
         """It reads what lies in its folder, except for other notebooks and their folders."""
@@ -161,10 +159,8 @@ class Steps:
 
     def _draw(self) -> None:
         self.repository.run("./lab", "pictures")
-        self._with_property("grapevine.record", "NotebookIndexTest")
-
-    def _with_property(self, name: str, test: str) -> None:
-        self.repository.run("./lab", "test", test, JDK_JAVA_OPTIONS=f"{os.environ.get('JDK_JAVA_OPTIONS', '')} -D{name}=true".strip())
+        options = f"{os.environ.get('JDK_JAVA_OPTIONS', '')} -Dgrapevine.record=true".strip()
+        self.repository.run("./lab", "test", "NotebookIndexTest", JDK_JAVA_OPTIONS=options)
 
     def _store(self) -> None:
         """Until the release is made, its files may be replaced."""
@@ -182,12 +178,11 @@ class Steps:
         )
 
     def _test(self, stages: Sequence[str]) -> None:
-        """The step verify comes later, and runs the one test that needs it."""
         files = map(PurePosixPath, self.repository.files(_stored(self.version)))
         tests = self.repository.files(JAVA_TESTS[0], ":(glob)toolkit/*/src/test/python/*.py")
         if any(file.name not in LISTS for file in files) and not any(f'"{self.version}"' in self.repository.read(test) for test in tests):
             raise Stop(f"the tests do not open the stored files of {self.version} yet; add them as {STORED}/README.md says")
-        self.repository.run("./lab", "test", "--long", *stages, GRAPEVINE_BEFORE_VERIFY="yes")
+        self.repository.run("./lab", "test", "--long", *stages)
 
     def _bare(self, debian: str) -> Callable[[], None]:
         def run() -> None:

@@ -41,8 +41,6 @@ with open("build/calls", "a") as calls:
 def write(name, text):
     pathlib.Path(name).parent.mkdir(parents=True, exist_ok=True)
     pathlib.Path(name).write_text(text)
-if "--long" in words and "GRAPEVINE_BEFORE_VERIFY" not in os.environ and not os.path.exists("notebooks/papers/results/verified.txt"):
-    sys.exit("the results are not verified")
 if "--in-place" in words and "1/2" in pathlib.Path(sys.argv[-1]).read_text() and os.environ.get("LAB_STRICT") == "yes":
     sys.exit("Warning in a cell")
 if "--in-place" in words:
@@ -55,8 +53,6 @@ if words.endswith("notebooks/papers") and not os.path.exists("notebooks/papers/r
     write("notebooks/papers/results/a.csv", "accuracy 0.7")
 if words.startswith("lab claims"):
     write(f"notebooks/systems/results/claims/{sys.argv[2]}.json", "judged again")
-if "-Dgrapevine.verified=true" in os.environ.get("JDK_JAVA_OPTIONS", ""):
-    write("notebooks/papers/results/verified.txt", "verified")
 if words.startswith("write.sh"):
     os.makedirs(f"toolkit/core/src/test/resources/stored/{sys.argv[1]}")
     write(f"toolkit/core/src/test/resources/stored/{sys.argv[1]}/a.run", "a run")
@@ -155,7 +151,7 @@ class ReleasingTest(ProjectTest):
         self.assertEqual([MANUAL, "lab site", "lab wheel"], self.calls[:3])
         self.assertIn("-Prelease", self.calls[3])
         self.assertEqual(["lab test --all"], self.calls[4:])
-        beginnings = ["Set the version", "Set the revision", "Write the stored", "List the results", "Release", "Let the tests compare"]
+        beginnings = ["Set the version", "Set the revision", "Write the stored", "Release", "Let the tests compare"]
         self.assertEqual(beginnings, [subject[: len(beginning)] for subject, beginning in zip(self.subjects(), beginnings, strict=False)])
         self.assertEqual("", self.git("status", "--porcelain"))
 
@@ -187,8 +183,8 @@ class ReleasingTest(ProjectTest):
 
     def test_only_deleted_results_are_computed_and_only_their_notebook_is_committed(self):
         said = self.release(status=1, FAILS="lab verify")
-        self.assertIn("delete the files that hold these results", said)
-        self.assertFalse(any("claims" in call or "OldResultsTest" in call for call in self.calls))
+        self.assertIn("add it to CorrectedRule", said)
+        self.assertFalse(any("claims" in call for call in self.calls))
         self.git("rm", "notebooks/papers/results/a.csv", f"{JUDGED}/b.json")
         self.commit()
         self.assertIn("These have changed:\n  notebooks/papers/a paper.ipynb\n", self.release(status=1))
@@ -283,14 +279,14 @@ class ReleasingTest(ProjectTest):
 
     def test_a_step_does_not_count_if_what_it_reads_was_changed_while_it_ran(self):
         self.assertIn("the step verify reads while it ran", self.release(status=1, COMMITS="minutes 60", EDITS=f"{JUDGED}/a.json"))
-        self.assertIn("These have changed", self.release(status=1, COMMITS="OldResultsTest", EDITS=".ci/arm"))
-        self.assertIn("lab test OldResultsTest", self.calls)
+        self.assertIn("These have changed", self.release(status=1, COMMITS="minutes 10", EDITS=".ci/arm"))
+        self.assertIn("lab verify --download --minutes 10 notebooks/atlas.ipynb", self.calls)
 
     def test_a_step_whose_commit_is_gone_is_taken_again(self):
         self.release(status=1)
-        self.git("reset", "--hard", "HEAD~2")
+        self.git("reset", "--hard", "HEAD~1")
         self.release(status=1, FAILS="ManualTest")
-        self.assertEqual([f"write.sh {NEW}", "lab test OldResultsTest", MANUAL], [call for call in self.calls if "verify" not in call])
+        self.assertEqual([f"write.sh {NEW}", MANUAL], self.calls)
 
     def test_a_step_can_be_asked_for_again_and_a_damaged_record_is_named(self):
         self.release("--skip", "review", status=1, FAILS="ManualTest")
@@ -403,10 +399,9 @@ class ReleasingTest(ProjectTest):
         self.release(status=1, FAILS="lab")
         self.assertEqual(revision, self.read(edits.CORRECTIONS))
 
-    def test_the_release_names_what_was_left_out_and_unverified_results_are_not_listed(self):
+    def test_the_release_names_what_was_left_out(self):
         self.release("--skip", "verify", "review", "--skip", "bare")
         self.assertEqual("Left out before this step: bare:bookworm, bare:trixie, verify, review.", self.git("log", "-1", "--format=%b", "HEAD^"))
-        self.assertFalse((self.root / "notebooks/papers/results/verified.txt").exists())
 
     def test_the_tests_have_to_know_the_stored_files(self):
         self.write(STORED_TEST)

@@ -112,18 +112,21 @@ public final class Reproduction {
 
     /**
      * Numbers that come from no sweep, such as the pixels of generated images. They are computed only if the folder has
-     * none of this name.
+     * none from the same code, with the same variables, files and data. Since that code may run anything, they are also
+     * computed again after any correction of Grapevine's results. Earlier numbers stay in their files.
+     *
+     * <p>Code that {@link Sweep#saveTo} cannot recognise is called every time.
      */
     public double[][] numbers(String name, Supplier<double[][]> compute) {
-        return results.numbers(name, compute);
+        return results.numbers(name, List.of(), compute);
     }
 
     /**
-     * Numbers that come from no sweep, and that are computed again if one of their settings has changed.
+     * As {@link #numbers(String, Supplier)}, and they are also computed again if one of these settings has changed.
      *
      * <pre>{@code paper.numbers("weights", List.of(experiment, rounds), () -> experiment.run(rounds).models())}</pre>
      *
-     * @param settings experiments, sources of data, numbers or texts; they are compared as they are printed
+     * @param settings experiments, sources of data, numbers or texts
      */
     public double[][] numbers(String name, List<?> settings, Supplier<double[][]> compute) {
         return results.numbers(name, settings, compute);

@@ -21,7 +21,6 @@ import grapevine.fixtures.NotebookCells;
 import grapevine.fixtures.TestSize;
 import grapevine.graph.ModestProtocol;
 import grapevine.lab.code.Text;
-import grapevine.lab.formats.Corrections;
 import grapevine.lab.store.RunResult;
 import grapevine.privacy.DpSgd;
 import grapevine.tasks.Quadratic;
@@ -32,7 +31,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -112,7 +110,7 @@ class CheckpointRerunTest {
         saving(RING).run(200);
         byte[] valuable = Files.readAllBytes(file());
         assertEquals(
-                List.of(file() + " held 200 rounds of this run, more than this call asks for. It is kept as "
+                List.of(file() + " held 200 rounds of this run, which this call cannot use. It is kept as "
                         + kept("1-round-200.run") + "."),
                 warningsOf(() -> assertGoesOn(0, RING.run(20), saving(RING).run(20))));
         assertArrayEquals(valuable, Files.readAllBytes(kept("1-round-200.run")));
@@ -170,24 +168,36 @@ class CheckpointRerunTest {
     }
 
     @Test
-    @Tag("slow")
-    void manyShortRunsNeitherPileUpNorPushOutALongOne() throws IOException {
-        saving(RING).run(200);
-        for (int seed = 1; seed < 25; seed++) {
-            saving(RING.seed(seed)).run(20).run(20);
-            saving(RING).run(10);
-            assertTrue(copies() <= 10);
+    void eachSeedOfALoopKeepsItsCheckpoint() throws IOException {
+        for (int again = 0; again < 2; again++) {
+            for (int seed = 0; seed < 10; seed++)
+                assertGoesOn(
+                        20 * again,
+                        RING.seed(seed).run(20),
+                        saving(RING.seed(seed)).run(20));
+            assertEquals(9, copies());
         }
-        assertGoesOn(200, RING.run(205), saving(RING).run(205));
+        assertEquals(10, StoredResults.table(file()).stringColumn("run").countUnique());
     }
 
     @Test
-    void twoOpenRunsWithOnePathKeepEachOthersWork() {
-        Run first = saving(RING).run(10);
-        assertSays("held 10 rounds of another experiment", () -> saving(RING.seed(1))
-                .run(50));
-        assertSays("held 50 rounds of another experiment", () -> first.run(10));
-        assertEquals(50, Insides.of(saving(RING.seed(1)).run(50)).skipped());
+    void twoOpenRunsWithOnePathKeepEachOthersWorkAndNoMore() throws IOException {
+        Run first = saving(RING).run(5), second = saving(RING.seed(1)).run(5);
+        for (int turn = 0; turn < 6; turn++) for (Run run : List.of(first, second)) run.run(6);
+        assertEquals(1, copies());
+        assertEquals(40, Insides.of(saving(RING).run(50)).skipped());
+        assertEquals(40, Insides.of(saving(RING.seed(1)).run(50)).skipped());
+    }
+
+    @Test
+    void aPathThatCannotBeWrittenIsRefusedBeforeTheFirstRound() throws IOException {
+        Path plain = Files.createFile(folder.resolve("plain.txt"));
+        Run run = RING.checkpointEvery(500, plain.resolve("long.run")).run(0);
+        assertEquals(
+                "checkpointEvery(rounds, path) needs a place that can be written, got " + plain.resolve("long.run")
+                        + ": " + plain + " is not a folder",
+                assertThrows(UncheckedIOException.class, () -> run.run(1000)).getMessage());
+        assertEquals(0, run.rounds());
     }
 
     @Test
@@ -205,11 +215,6 @@ class CheckpointRerunTest {
                     "It is kept as " + kept((k + 1) + "-unknown"),
                     () -> assertGoesOn(0, RING.run(20), saving(RING).run(20)));
         }
-        Files.writeString(file(), "my thesis");
-        assertTrue(assertThrows(UncheckedIOException.class, () -> saving(RING).run(10))
-                .getMessage()
-                .contains("move or delete them"));
-        assertEquals("my thesis", Files.readString(file()));
         for (int k = 0; k < contents.size(); k++)
             assertArrayEquals(contents.get(k), Files.readAllBytes(kept((k + 1) + "-unknown")));
     }
@@ -220,20 +225,6 @@ class CheckpointRerunTest {
         Files.createFile(kept(""));
         assertThrows(UncheckedIOException.class, () -> saving(RING).run(10));
         assertEquals(50, Run.resume(file()).rounds());
-    }
-
-    @Test
-    void aRunOfAnEarlierRevisionStaysOldWhenItIsResumed() throws IOException {
-        saving(RING).run(20);
-        Files.move(
-                ForgedRuns.replaced(file(), "\"revision\":" + Corrections.REVISION, "\"revision\":2"),
-                file(),
-                StandardCopyOption.REPLACE_EXISTING);
-        for (int again = 0; again < 2; again++)
-            assertSays("an earlier Grapevine", () -> Run.resume(file()).run(10));
-        assertSays(
-                "held 40 rounds of another version",
-                () -> assertGoesOn(0, RING.run(50), saving(RING).run(50)));
     }
 
     @Test
@@ -260,9 +251,9 @@ class CheckpointRerunTest {
                 "on other data",
                 () -> assertGoesOn(0, pair.get().run(20), saving(pair.get()).run(20)));
         Files.writeString(table, rows + "0.65,b\n");
-        Run.resume(file()).run(10);
+        Run.resume(file()).fork(this::saving).run(10);
         assertSays(
-                "began differently",
+                "of another experiment",
                 () -> assertGoesOn(0, pair.get().run(40), saving(pair.get()).run(40)));
     }
 
@@ -293,12 +284,12 @@ class CheckpointRerunTest {
 
     @Test
     @Tag("slow")
-    void aCheckpointThatIsTooShortToBeCheckedIsComputedAgainWithoutANote() throws IOException {
+    void aCheckpointThatIsTooShortToBeCheckedIsComputedAgain() throws IOException {
         String cell = "ring.metric(Metric.of(\"a\", now -> 1)).evaluateEvery(10).checkpointEvery(5, " + Text.of(file())
                 + ").run(10);";
         try (NotebookCells cells = session()) {
             cells.run(cell);
-            assertEquals(List.of(), warningsOf(() -> cells.run(cell)));
+            assertSays("of this run, which this call cannot use", () -> cells.run(cell));
         }
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.core.Subject;
 import grapevine.fixtures.ForgedRuns;
 import grapevine.fixtures.StoredFiles;
 import java.io.IOException;
@@ -48,10 +49,15 @@ class CorrectedRulesTest {
         assertEquals(1, first.size(), first.toString());
         assertTrue(first.get(0).contains(rule), first.get(0));
         assertEquals(List.of(), told(again, again));
+        try (Run run = Run.resume(again)) {
+            assertEquals(
+                    new Subject.Change(run.rounds() - 2, "corrected rules"),
+                    run.history().subject().changes().getLast());
+        }
     }
 
     @ParameterizedTest
-    @CsvSource({"0.8.0, corrected-d2.run", "0.8.0, corrected-bandwidth.run", "0c45b72, kl-adam.run"})
+    @CsvSource({"0.8.0, corrected-d2.run", "0.8.0, corrected-bandwidth.run", "0c45b72, digits.run"})
     void aRunThatNoCorrectionConcernsGetsNoSuchNote(String release, String name) {
         assertEquals(List.of(), told(file(release, name), folder.resolve("again.run")));
     }

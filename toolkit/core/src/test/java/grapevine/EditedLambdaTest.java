@@ -3,6 +3,7 @@ package grapevine;
 import static grapevine.fixtures.Refusals.refusal;
 import static grapevine.fixtures.StandardError.warningsOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.ndarray.NDArray;
@@ -18,10 +19,7 @@ import grapevine.core.Metric;
 import grapevine.core.Snapshot;
 import grapevine.core.TrainingPass;
 import grapevine.data.Digits;
-import grapevine.fixtures.NotebookCells;
 import grapevine.inference.TrainedModel;
-import grapevine.lab.code.Text;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
@@ -50,10 +48,14 @@ class EditedLambdaTest {
     }
 
     private void assertNoticed(Experiment saved, Experiment edited, Path file) {
-        assertEquals(List.of(), warningsOf(() -> saved.resume(file)));
-        List<String> lines = warningsOf(() -> edited.resume(file));
-        assertEquals(1, lines.size(), lines.toString());
-        assertTrue(lines.get(0).startsWith("Your code, or a variable that it reads, has changed since " + file));
+        saved.resume(file).run(1);
+        assertFrozen(edited.resume(file));
+    }
+
+    private static void assertFrozen(Run run) {
+        String refusal =
+                assertThrows(IllegalStateException.class, () -> run.run(1)).getMessage();
+        assertTrue(refusal.startsWith("a further round needs the code with which"), refusal);
     }
 
     private void assertNoticed(Experiment saved, Experiment edited) {
@@ -110,23 +112,9 @@ class EditedLambdaTest {
         Path file = folder.resolve("loss.run");
         Experiment own = RING.model("softmax").trainWith(new Scaled());
         own.run(3).save(file);
-        assertEquals(List.of(), warningsOf(() -> own.resume(file)));
+        own.resume(file).run(1);
         scale = 2;
-        assertEquals(1, warningsOf(() -> own.resume(file)).size());
-    }
-
-    @Test
-    void theSameLambdaInAnotherStatementIsNoEdit() throws IOException {
-        String file = Text.of(folder.resolve("cell.run"));
-        String line = RING.model("softmax") + ".metric(Metric.of(\"a\", now -> 0.25))";
-        try (NotebookCells cells = new NotebookCells()) {
-            cells.run(line + ".run(3).save(" + file + ");");
-            String resume = line + ".resume(" + file + ");";
-            assertEquals(List.of(), warningsOf(() -> cells.run(resume)));
-            assertEquals(
-                    1,
-                    warningsOf(() -> cells.run(resume.replace("0.25", "0.5"))).size());
-        }
+        assertFrozen(own.resume(file));
     }
 
     @Test

@@ -2,7 +2,6 @@ package grapevine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.fixtures.NotebookCells;
@@ -35,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class EditedNotebookTest {
     private static final String PROPERTY = "grapevine.test.hidden";
+    private static final int HALF = 25; // rounds, by which all of the code has acted
 
     /** All of its code but the system property acts only after the rounds that a check repeats. */
     private static final String CODE =
@@ -160,7 +160,6 @@ class EditedNotebookTest {
             if (!changed.remove(change)) changed.add(change);
             story.add(change);
             if (IN_CODE.contains(change)) cells.run(filled(CODE));
-            if (change.endsWith("of the table")) forgetPublished();
             double now = compare(false);
             if (!SETTINGS.contains(change)) assertNotEquals(before, now, "the change has no effect: " + story);
             if (random.nextInt(4) == 0) restart(random);
@@ -168,16 +167,26 @@ class EditedNotebookTest {
         }
     }
 
-    /** Published runs refuse other data. */
-    private void forgetPublished() throws IOException {
-        Experiment experiment = experiment();
-        String refusal = assertThrows(
-                        IllegalArgumentException.class,
-                        () -> RunStores.PUBLISHED.score(experiment, folder),
-                        story.toString())
-                .getMessage();
-        assertTrue(refusal.contains("got other data"), refusal);
-        Files.delete(folder.resolve("published.csv"));
+    /** A run that was saved half-way goes on to the fresh result, or is refused because something has changed. */
+    private void compareResumed(Experiment experiment, double fresh, boolean unchanged) {
+        Path file = folder.resolve("half.run");
+        if (Files.exists(file) && (unchanged || !story.getLast().equals("property")))
+            try (Run run = experiment.resume(file)) {
+                assertEquals(fresh, run.run(RunStores.ROUNDS - HALF).value("rmse"), "resume after " + story);
+            } catch (IllegalArgumentException | IllegalStateException refused) {
+                assertTrue(!unchanged && refused.getMessage().contains("was saved"), refused + " after " + story);
+            }
+        if (!unchanged) experiment.run(HALF).save(file).close();
+    }
+
+    private void compareNumbers(String call, double fresh, boolean unchanged) {
+        NotebookCells.CALLS.set(0);
+        cells.run("var asked = " + call + "; var hidden = System.getProperty(\"" + PROPERTY + "\");");
+        String numbers =
+                "new Reproduction(folder.resolve(\"paper\"), Scale.NOTEBOOK).numbers(\"rmse\", List.of(hidden),"
+                        + " () -> new double[][] {{asked.run(" + RunStores.ROUNDS + ").value(\"rmse\")}})";
+        assertEquals(fresh, cells.value(double[][].class, numbers)[0][0], "numbers after " + story);
+        if (unchanged) assertEquals(0, NotebookCells.CALLS.get(), "numbers after " + story);
     }
 
     private void restart(Random random) throws IOException {
@@ -217,8 +226,11 @@ class EditedNotebookTest {
             Files.writeString(folder.resolve(file.getKey()), file.getValue());
         System.setProperty(PROPERTY, value("property"));
         cells.run(filled(STATE));
-        String calls = SETTINGS.stream().filter(changed::contains).collect(Collectors.joining());
-        return cells.value(Experiment.class, filled(EXPERIMENT) + calls);
+        return cells.value(Experiment.class, call());
+    }
+
+    private String call() {
+        return filled(EXPERIMENT) + SETTINGS.stream().filter(changed::contains).collect(Collectors.joining());
     }
 
     /** Asks all stores, and returns the rmse. */
@@ -237,6 +249,8 @@ class EditedNotebookTest {
                         calls > 0 && calls < 0.4 * ofRun,
                         store + " took " + calls + " of " + ofRun + " gradients after " + story);
         }
+        compareResumed(experiment, fresh, unchanged);
+        compareNumbers(call(), fresh, unchanged);
         return fresh;
     }
 }

@@ -3,55 +3,108 @@ package grapevine;
 import static grapevine.fixtures.StandardError.warningsOf;
 import static grapevine.fixtures.StoredFiles.FOURTH_RELEASE;
 import static grapevine.fixtures.StoredFiles.file;
+import static grapevine.fixtures.StoredFiles.withRevision;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import grapevine.algorithms.ParallelSgd;
 import grapevine.algorithms.Scaffold;
 import grapevine.data.Digits;
+import grapevine.fixtures.ForgedRuns;
 import grapevine.graph.Topology;
 import grapevine.lab.claims.Evidence;
 import grapevine.lab.formats.Corrections;
-import grapevine.lab.formats.VerifiedResults;
-import grapevine.lab.store.PublishedRuns;
-import grapevine.lab.store.RunIdentity;
+import grapevine.tasks.Agreement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
+import tech.tablesaw.api.Table;
 
-/** Results of an earlier revision say so once, unless a list beside them says that they were verified. */
+/** A result of an earlier revision is reused unless a rule that it uses has been corrected, and stays in its file. */
 class OldResultsTest {
-    private static final Path NOTEBOOKS = Path.of("../../notebooks");
+    private static final Experiment PAIR = Experiment.federated(2, 2).task(Agreement.from(0, 8));
+
+    /** Revision 6 has corrected the time of one bandwidth at a server. */
+    private static final Sweep BOTH = Sweep.of(PAIR)
+            .setting("plain", e -> e)
+            .setting("slow", e -> e.channel(c -> c.bandwidth(8)))
+            .seeds(0);
 
     @TempDir
     Path folder;
 
-    private static void assertNoted(Path place, String remedy, Runnable action) {
-        assertEquals(
-                List.of(place
-                        + " holds results of an earlier Grapevine, which may have been corrected since. To compute them again, "
-                        + remedy + "."),
-                notes(action));
+    private static List<Integer> revisions(Path file) {
+        Table all = StoredResults.table(file);
+        return all.selectColumns("result", "revision").dropDuplicateRows().intColumn("revision").asList().stream()
+                .sorted()
+                .toList();
     }
 
-    private static List<String> notes(Runnable action) {
-        return warningsOf(action).stream()
-                .filter(line -> line.contains("earlier"))
-                .toList();
+    private static void assertComputesOnlyTheCorrectedRun(Path file, Function<Sweep, Results> run) throws IOException {
+        run.apply(BOTH);
+        withRevision(5, file);
+        assertEquals(
+                List.of(file + " holds runs from before a correction, in which uploads and downloads took half the time"
+                        + " of their bytes. They are computed again."),
+                warningsOf(() -> assertEquals(1, run.apply(BOTH).computed())));
+        assertEquals(List.of(), warningsOf(() -> assertEquals(0, run.apply(BOTH).computed())));
+        assertEquals(List.of(5, 5, Corrections.REVISION), revisions(file));
+    }
+
+    @Test
+    void aSavedSweepComputesOnlyTheRunsOfACorrectedRule() throws IOException {
+        Path file = folder.resolve("sweep.json");
+        assertComputesOnlyTheCorrectedRun(file, sweep -> sweep.saveTo(file).run(2));
+    }
+
+    @Test
+    void publishedRunsOfACorrectedRuleAreComputedAgain() throws IOException {
+        Path file = folder.resolve("published.csv");
+        assertComputesOnlyTheCorrectedRun(
+                file,
+                sweep -> (Files.exists(file) ? sweep.reuse(file) : sweep).run(2).publish(file));
+    }
+
+    @Test
+    void theAnswerOfACorrectedRuleIsAskedForAgain() throws IOException {
+        Path jobs = folder.resolve("sweep.jobs"), answers = folder.resolve("sweep.jobs.answers");
+        Sweep sweep = BOTH.on(Cluster.file(jobs));
+        sweep.run(2);
+        RunStores.doJobs(jobs);
+        withRevision(5, answers);
+        assertEquals(1, sweep.run(2).done());
+        RunStores.doJobs(jobs);
+        assertEquals(2, sweep.run(2).done());
+        assertEquals(List.of(5, 5), revisions(answers).subList(0, 2));
+    }
+
+    @Test
+    void aCheckpointOfAnEarlierRevisionGoesOnUnlessItsRuleWasCorrected() throws IOException {
+        for (Experiment one : List.of(PAIR, PAIR.channel(c -> c.bandwidth(8)))) {
+            Path file = Files.createTempDirectory(folder, "").resolve("long.run");
+            one.checkpointEvery(5, file).run(5).close();
+            Files.write(
+                    file,
+                    Files.readAllBytes(
+                            ForgedRuns.replaced(file, "\"revision\":" + Corrections.REVISION, "\"revision\":5")));
+            try (Run run = one.checkpointEvery(5, file).run(10)) {
+                assertEquals(one.equals(PAIR) ? 5 : 0, Insides.of(run).skipped());
+            }
+            assertEquals(one.equals(PAIR) ? 1 : 2, revisions(file).size());
+        }
     }
 
     @Test
     @Tag("slow")
-    void correctedRunsOfASavedSweepGetANoteWhoseRemedyWorks() throws IOException {
+    void theCorrectedRunsOfAReleaseAreReplacedByTodaysNumbers() throws IOException {
         assertCorrected(
                 "scaffold-0.4.0.json",
                 Experiment.federated(5, 2).availability(a -> a.churn(0.6)).algorithm(new Scaffold()));
@@ -69,102 +122,36 @@ class OldResultsTest {
                         .batch(4)
                         .evaluateEvery(8))
                 .algorithm("a", e -> e)
-                .seeds(0)
-                .saveTo(saved);
-        assertNoted(saved, "delete that file", () -> sweep.run(8));
-        double old = sweep.run(8).mean("a", "loss");
-        Files.delete(saved);
-        assertNotEquals(old, sweep.run(8).mean("a", "loss"));
-        assertEquals(List.of(), notes(() -> sweep.run(8)));
-    }
-
-    @Test
-    void publishedRunsAreQuietOnlyWhileTheListHasTheirOldRunsAndThisRevision() throws IOException {
-        Path file = folder.resolve("a.runs.csv"), list = folder.resolve(VerifiedResults.LIST);
-        Sweep sweep = Sweep.of(Experiment.ring(3).consensusOnly())
-                .algorithm("a", e -> e)
-                .seeds(0, 1);
-        sweep.run(2).publish(file);
-        age(file);
-        Runnable reuse = () -> sweep.reuse(file).run(2);
-        assertNoted(file, "leave out reuse(path)", reuse);
-        assertNoted(file, "delete that file", () -> new Reproduction(folder, Scale.NOTEBOOK).run("a", sweep, 2));
-        String line = lines(folder).get(0);
-        Files.writeString(list, line.replaceFirst("\\d+", "2"));
-        assertNoted(file, "leave out reuse(path)", reuse);
-        Files.writeString(list, line + "\r\n");
-        sweep.seeds(2, 1, 0).reuse(file).run(2).publish(file);
-        assertEquals(List.of(), notes(reuse));
-        age(file);
-        assertNoted(file, "leave out reuse(path)", reuse);
-    }
-
-    private static void age(Path published) throws IOException {
-        Files.writeString(published, Files.readString(published).replace(",," + Corrections.REVISION + ",,", ",,2,,"));
-    }
-
-    @Test
-    void aPapersNumbersKnowTheirRevision() throws IOException {
-        Reproduction paper = new Reproduction(folder, Scale.NOTEBOOK);
-        Path old = Files.writeString(folder.resolve("old.json"), "[\n[1.0,NaN]\n]\n");
-        assertNoted(old, "delete that file", () -> assertEquals(1, paper.numbers("old", () -> null)[0][0]));
-        paper.numbers("new", () -> new double[][] {{2, Double.NaN}});
-        assertEquals(List.of(), notes(() -> assertEquals(2, paper.numbers("new", () -> null)[0][0])));
+                .seeds(0);
+        double[] old = StoredResults.table(saved).doubleColumn("loss").asDoubleArray();
+        double today = sweep.run(8).mean("a", "loss");
+        assertNotEquals(old[old.length - 1], today);
+        assertEquals(today, sweep.saveTo(saved).run(8).mean("a", "loss"), name);
+        assertArrayEquals(
+                old,
+                StoredResults.table(saved)
+                        .first(old.length)
+                        .doubleColumn("loss")
+                        .asDoubleArray());
     }
 
     @Test
     void aJudgementStaysOldWhenItIsSavedAgain() {
         Path copy = folder.resolve("copy.json");
         Judgement old = Judgement.from(file(FOURTH_RELEASE, "judgement.json")).save(copy);
-        assertNoted(copy, "run the claim", () -> Judgement.from(copy));
-        var run = new PublishedRuns.Entry("", "", "", Corrections.REVISION, 0, List.of(), null, null, "");
-        new Judgement(new Evidence(Insides.of(old).data, List.of(run))).save(copy);
-        assertEquals(List.of(), notes(() -> Judgement.from(copy)));
+        assertTrue(warningsOf(() -> Judgement.from(copy)).getFirst().contains("judged before a correction"));
+        new Judgement(new Evidence(Insides.of(old).data, List.of())).save(copy);
+        assertEquals(List.of(), warningsOf(() -> Judgement.from(copy)));
     }
 
     @Test
-    @Tag("slow")
-    @DisabledIfEnvironmentVariable(
-            named = "GRAPEVINE_BEFORE_VERIFY",
-            matches = "yes",
-            disabledReason = "a release runs it after its step verify")
-    void shippedResultsAreVerifiedForThisRevision() throws IOException {
-        try (Stream<Path> all = Files.walk(NOTEBOOKS)) {
-            for (Path place : all.filter(Files::isDirectory)
-                    .filter(it -> it.toString().contains("results"))
-                    .toList()) {
-                Path list = place.resolve(VerifiedResults.LIST);
-                List<String> needed = lines(place);
-                if (Boolean.getBoolean("grapevine.verified") && (!needed.isEmpty() || Files.exists(list)))
-                    Files.write(list, needed);
-                if (Files.exists(list)) needed.removeAll(Files.readAllLines(list));
-                assertEquals(List.of(), needed, list + " lacks these; see \"Correcting results\" in RELEASING.md");
-            }
+    void shippedJudgementsHoldUnderTodaysRules() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("../../notebooks/systems/results/claims"))) {
+            for (Path file : files.toList())
+                assertEquals(
+                        List.of(),
+                        warningsOf(() -> Judgement.from(file)),
+                        "see \"Correcting results\" in RELEASING.md");
         }
-        assertEquals(List.of(), notes(() -> Judgement.from(NOTEBOOKS.resolve("systems/results/claims/cbo.json"))));
-    }
-
-    /** A line for each file that has results of an earlier revision. */
-    private static List<String> lines(Path place) throws IOException {
-        List<String> lines = new ArrayList<>();
-        try (Stream<Path> files = Files.list(place)) {
-            for (Path file : files.filter(it -> it.toString().matches(".*\\.(csv|json)"))
-                    .sorted()
-                    .toList()) {
-                String results = earlierResults(file);
-                if (!results.isEmpty()) lines.add(VerifiedResults.line(file, results));
-            }
-        }
-        return lines;
-    }
-
-    private static String earlierResults(Path file) throws IOException {
-        String text = Files.readString(file);
-        if (file.toString().endsWith(".csv"))
-            return text.startsWith("run,key,") ? new PublishedRuns(List.of(file)).earlierRuns(file) : "";
-        return JsonParser.parseString(text) instanceof JsonObject json
-                        && RunIdentity.revision(json) >= Corrections.REVISION
-                ? ""
-                : text;
     }
 }

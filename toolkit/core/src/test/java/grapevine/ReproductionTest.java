@@ -79,18 +79,6 @@ class ReproductionTest {
                 UserCache.folder("reproductions").resolve(name).toFile());
     }
 
-    private double number(Path results, Scale scale, double computed) {
-        return new Reproduction(results, scale).numbers("table", () -> new double[][] {{computed}})[0][0];
-    }
-
-    @Test
-    void papersWhoseFoldersHaveTheSameNameKeepTheirOwnNumbers() {
-        Path other = root.resolve("other").resolve(name);
-        assertEquals(1, number(folder, Scale.PAPER, 1));
-        assertEquals(2, number(other, Scale.PAPER, 2));
-        assertEquals(1, number(other.resolve("../..").resolve(name), Scale.PAPER, 3));
-    }
-
     @Test
     void savedRunsGiveTheSameTablesAndCurvesWithoutDataAndChangeNoFile() throws IOException {
         Results computed = paper.run("table-1", sweep, 6);
@@ -186,26 +174,6 @@ class ReproductionTest {
     }
 
     @Test
-    void numbersAreComputedOnceAndComeBackExactly() throws IOException {
-        double[][] rows = {{0.1, Double.NaN, -1e-300}, {}};
-        paper.numbers("pixels", () -> rows);
-        assertArrayEquals(rows, paper.numbers("pixels", () -> new double[0][]));
-        Files.writeString(folder.resolve("pixels.json"), "[[1, 2],");
-        assertThrows(IllegalArgumentException.class, () -> paper.numbers("pixels", () -> rows));
-        assertThrows(IllegalArgumentException.class, () -> paper.numbers("../pixels", () -> rows));
-    }
-
-    @Test
-    void numbersAreComputedAgainWhenOneOfTheirSettingsChanges() {
-        Experiment ring = Experiment.ring(4);
-        double[][] one = {{1}}, two = {{2}};
-        paper.numbers("counts", List.of(ring, new int[] {3}), () -> one);
-        assertArrayEquals(one, paper.numbers("counts", List.of(Experiment.ring(4), new int[] {3}), () -> two));
-        assertArrayEquals(two, paper.numbers("counts", List.of(ring.dirichlet(0.5), new int[] {3}), () -> two));
-        assertArrayEquals(two, paper.numbers("counts", List.of(ring, new int[] {4}), () -> two));
-    }
-
-    @Test
     void theDataOfASweepAreNotLoadedForSavedRuns() throws IOException {
         Sweep lazy = Sweep.of(Experiment.ring(4).model("softmax").batch(4))
                 .data(new Csv(table, "label"))
@@ -289,8 +257,8 @@ class ReproductionTest {
     @Test
     void aSupplementSharesTheResultsButReplacesNeitherTheCardNorTheFigures() throws IOException {
         Reproduction main = paper.figuresTo(root.resolve("figures")), controls = main.supplement("controls");
-        main.numbers("one", () -> new double[][] {{1}});
-        assertEquals(1, controls.numbers("one", () -> new double[][] {{2}})[0][0]);
+        main.run("one", sweep, 1);
+        assertEquals(0, controls.run("one", sweep, 1).computed());
         main.table("Table 1", "", Table.create(StringColumn.create("a", "b")));
         main.card().claim("#A", "theirs", "yes", "yes", Verdict.HOLDS).save();
         controls.card().claim("#B", "ours", "yes", "no", Verdict.DOES_NOT_HOLD).save();

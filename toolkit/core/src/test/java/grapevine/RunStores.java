@@ -22,6 +22,7 @@ enum RunStores {
             Path file = folder.resolve("published.csv");
             Results results = (Files.exists(file) ? sweep(experiment).reuse(file) : sweep(experiment)).run(ROUNDS);
             PublishedRuns.addTo(
+                    "publish(path)",
                     file,
                     Insides.of(results).trials.entries(true).stream()
                             .filter(entry -> entry.key() != null)

@@ -34,7 +34,7 @@ class SharedFilesTest {
     }
 
     private static boolean has(Path file, String name) {
-        return new SavedRuns(file).get(name).isPresent();
+        return !new SavedRuns(file).get(name).isEmpty();
     }
 
     /** Says that it is ready, waits for the end of its input, and saves runs to a file. */

@@ -3,7 +3,6 @@ package grapevine;
 import static grapevine.fixtures.StoredFiles.LATEST;
 import static grapevine.fixtures.StoredFiles.SINCE_SIXTH;
 import static grapevine.fixtures.StoredFiles.file;
-import static grapevine.fixtures.StoredFiles.noted;
 import static grapevine.fixtures.StoredFiles.notes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import grapevine.channel.ConstantTime;
 import grapevine.checkpoint.parts.KeptCopies;
 import grapevine.fixtures.StoredCells;
-import grapevine.lab.formats.Corrections;
 import grapevine.tasks.Quadratic;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A cell goes on from the checkpoint that it wrote in a release. After a correction it starts anew, and keeps that file. */
+/** A cell goes on from the checkpoint that it wrote in a release. No correction concerns these runs. */
 class StoredCheckpointsTest {
     /** Its models are exact in binary, and so are the same on every processor. */
     static final Experiment EXACT = Experiment.complete(2)
@@ -63,14 +61,13 @@ class StoredCheckpointsTest {
 
     @Test
     void cellsWithAForkATableOrOwnCodeGoOnFromTheCheckpointsOfTheLatestRelease() throws IOException {
-        boolean current = noted(LATEST, "revision", Integer.class) == Corrections.REVISION;
         try (StoredCells cells = new StoredCells(LATEST + "-cell")) {
             for (String name : List.of("checkpoint", "checkpoint-fork", "checkpoint-table", "own-checkpoint")) {
                 Path copy = Files.copy(file(LATEST, name + ".run"), folder.resolve(name + ".run"));
                 String call = "checkpointed.get(\"%s\").apply(java.nio.file.Path.of(java.net.URI.create(\"%s\")))"
                         .formatted(name, copy.toUri());
                 String said = notes(() -> cells.value(Run.class, call).close());
-                assertTrue(said.contains(current ? "goes on from round 6" : "of another version"), said);
+                assertTrue(said.contains("goes on from round 6"), said);
             }
         }
     }
@@ -78,10 +75,8 @@ class StoredCheckpointsTest {
     private void assertFinds(String release, String name, Function<Path, Run> cell) throws IOException {
         Path stored = file(release, "checkpoints"), path = folder.resolve("long.run");
         PathUtils.copyDirectory(stored, folder);
-        boolean current = noted(release, "revision", Integer.class) == Corrections.REVISION;
         try (Run run = cell.apply(path)) {
-            assertEquals(
-                    current, seconds(run).equals(seconds(stored.resolve(name))), "whether it went on from " + name);
+            assertEquals(seconds(stored.resolve(name)), seconds(run), "it goes on from " + name);
         }
         assertEquals(3, runsAt(stored.resolve("long.run")).size());
         assertTrue(runsAt(path).containsAll(runsAt(stored.resolve("long.run"))), "no run is lost");

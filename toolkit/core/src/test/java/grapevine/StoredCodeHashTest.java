@@ -10,6 +10,7 @@ import grapevine.fixtures.NotebookCells;
 import grapevine.fixtures.StoredCells;
 import grapevine.fixtures.StoredFiles;
 import grapevine.lab.code.CodeHash;
+import grapevine.lab.formats.Corrections;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,10 +80,14 @@ class StoredCodeHashTest {
             """;
 
     private static Map<String, String> hashes(NotebookCells cells, String map) {
+        return hashes(cells, map, CodeHash.Basis.SOURCE);
+    }
+
+    private static Map<String, String> hashes(NotebookCells cells, String map, CodeHash.Basis basis) {
         Map<String, String> hashes = new TreeMap<>();
         Map<?, ?> values = cells.value(Map.class, map);
         values.forEach((name, value) -> {
-            CodeHash.Fingerprint found = CodeHash.ofValues(List.of(value), true, CodeHash.Basis.SOURCE);
+            CodeHash.Fingerprint found = CodeHash.ofValues(List.of(value), true, basis);
             assertNotNull(found.hash(), name + ": " + found.obstacle());
             assertNotEquals(CodeHash.ofValues(List.of(value), true, CodeHash.Basis.BYTECODE), found, "" + name);
             hashes.put((String) name, found.hash());
@@ -104,7 +109,8 @@ class StoredCodeHashTest {
                             "nested lambdas", "1b628ecf6f9a2307725ded7a",
                             "switch", "684e7733668db341b7dd350e",
                             "var", "c885af534052a90002c20588"),
-                    hashes(cells, "samples"));
+                    hashes(cells, "samples", CodeHash.Basis.STATEMENTS));
+            assertEquals("1b6a11aee306437fd4f399f2", hashes(cells, "samples").get("lambda"));
         }
     }
 
@@ -140,12 +146,14 @@ class StoredCodeHashTest {
                 Path saved = Files.createTempDirectory(folder, "").resolve("sweep.json"),
                         again = folder.resolve("again.csv");
                 Files.copy(StoredFiles.file(release, "sweep.json"), saved);
+                Files.copy(StoredFiles.file(release, "published.csv"), saved.resolveSibling("published.csv"));
+                StoredFiles.withRevision(Corrections.REVISION, saved.getParent());
                 // Those with requests or acknowledgements now count more bytes, and are computed again.
                 assertEquals(corrected, sweep.saveTo(saved).run(2).computed(), release);
                 assertTrue(keys(saved).containsAll(keys(today)), release);
                 assertEquals(
                         corrected,
-                        sweep.reuse(StoredFiles.file(release, "published.csv"))
+                        sweep.reuse(saved.resolveSibling("published.csv"))
                                 .run(2)
                                 .publish(again)
                                 .computed(),

@@ -27,7 +27,10 @@ import grapevine.fixtures.StoredFiles;
 import grapevine.inference.Predictions;
 import grapevine.inference.TrainedModel;
 import grapevine.lab.clusters.JobFile;
+import grapevine.lab.experiments.ExperimentSettings;
+import grapevine.lab.migration.Migrations;
 import grapevine.lab.pictures.Origin;
+import grapevine.lab.running.Runner;
 import grapevine.lab.store.JobParcel;
 import grapevine.lab.store.Parcel;
 import grapevine.lab.store.PublishedRuns;
@@ -191,8 +194,6 @@ class StoredFilesTest {
         List<T> value = new ArrayList<>();
         String notes = notes(() -> value.add(
                 scripts.isEmpty() ? call.get() : NOTEBOOKS.get(scripts).call(call)));
-        assertFalse(notes.contains("The data have changed"), notes);
-        if (!scripts.isEmpty()) assertFalse(notes.contains("has changed since"), notes);
         return new Opened<>(value.get(0), notes);
     }
 
@@ -210,6 +211,7 @@ class StoredFilesTest {
             assertState(stored, file, run, opened.hasOtherRules());
             assertHistory(file.history(), run);
             outcome.assertSameForks(run);
+            assertRepeatedUnlessCorrected(stored, file, run);
             run.save(again);
             assertSavedAgain(stored, file, SavedRunFile.read(again));
             if (stored.path().equals(REFUSED)) return;
@@ -226,6 +228,19 @@ class StoredFilesTest {
                 assertArrayEquals(run.run(rest).models(), reopened.run(rest).models());
                 if (outcome.round() > 0 && !opened.hasOtherRules()) outcome.assertMetBy(reopened);
             }
+        }
+    }
+
+    /** The list of corrected rules is complete: a stored result that would be reused is what a new run gives. */
+    private static void assertRepeatedUnlessCorrected(Stored stored, SavedRunFile file, Run run) throws IOException {
+        Runner runner = Insides.of(run).runner;
+        if (!runner.lineage.isEmpty()
+                || Migrations.correctedSince(runner.revision, runner.setup).isPresent()) return;
+        Measurement then = file.history().getLast();
+        try (Run fresh = open(
+                        stored, () -> new Experiment(ExperimentSettings.of(runner.setup.unsaved())).run(then.round()))
+                .value()) {
+            assertNear(then, fresh.history().last());
         }
     }
 
@@ -407,6 +422,7 @@ class StoredFilesTest {
         assertEquals(1, other.saveTo(copy).run(1).computed());
         List<JsonElement> before = runs(stored.file()), after = runs(copy);
         assertEquals(before.size() + 1, after.size());
+        assertTrue(StoredResults.table(stored.file()).rowCount() >= before.size());
         for (int k = 0; k < before.size(); k++) assertHolds(before.get(k), after.get(k));
     }
 
@@ -432,7 +448,7 @@ class StoredFilesTest {
     private void checkPublishedRuns(Stored stored) throws IOException {
         Path copy = copy(stored);
         assertFalse(new PublishedRuns(List.of(copy)).isEmpty());
-        PublishedRuns.addTo(copy, List.of());
+        PublishedRuns.addTo("publish(path)", copy, List.of());
         assertEquals(new HashSet<>(Files.readAllLines(stored.file())), new HashSet<>(Files.readAllLines(copy)));
     }
 
@@ -459,8 +475,10 @@ class StoredFilesTest {
     }
 
     private void checkNumbers(Stored stored) throws IOException {
-        Reproduction paper = new Reproduction(copy(stored).getParent(), Scale.NOTEBOOK);
+        Table numbers = StoredResults.table(stored.file());
         assertArrayEquals(
-                new double[][] {{0.1, -2e-9}, {Double.NaN}, {}}, paper.numbers("pixels", () -> new double[0][]));
+                new double[] {0.1, -2e-9, Double.NaN},
+                numbers.doubleColumn("value").asDoubleArray());
+        assertEquals(List.of(0, 0, 1), numbers.intColumn("row").asList());
     }
 }

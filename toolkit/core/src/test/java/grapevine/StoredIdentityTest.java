@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -86,13 +87,18 @@ class StoredIdentityTest {
         assertTrue(wasComputed("sound", store));
     }
 
-    /** Results were corrected after that release, and a cell has to give today's numbers. */
+    @Test
+    void aCheckpointOfShippedPartsGoesOn() throws IOException {
+        assertTrue(said(RunStores.CHECKPOINT, "shipped", "").contains("goes on from round 40"));
+    }
+
+    /** Its hash of the code has covered less. */
     @ParameterizedTest
-    @ValueSource(strings = {"shipped", "sound", "constant"})
+    @ValueSource(strings = {"sound", "constant"})
     void aCheckpointIsComputedAgainAndItsKeptCopyStillOpens(String name) throws IOException {
         cells.run("Options.ALL.factor = 0;");
         String said = said(RunStores.CHECKPOINT, name, "");
-        assertTrue(said.contains("of another version of Grapevine. It is kept"), said);
+        assertTrue(said.contains("files that it reads. It is kept"), said);
         Path kept = folder.resolve(name).resolve("long.run.kept/1-round-40.run");
         assertEquals(-1, Files.mismatch(kept, StoredFiles.file("0.6.0", "identity/" + name + "/long.run")));
         cells.run("Options.ALL.factor = 1;");

@@ -214,21 +214,15 @@ class StoredRunsTest {
             Path saved = save(run);
             assertEquals("", notes(() -> Run.resume(saved).close()));
             Files.writeString(table, Files.readString(table) + "1,2,3,a\n");
-            assertTrue(notes(() -> Run.resume(saved).close()).contains("The data have changed since " + saved));
+            assertTrue(assertThrows(
+                            IllegalStateException.class, () -> Run.resume(saved).run(1))
+                    .getMessage()
+                    .contains("needs the data with which " + saved));
             Files.delete(table);
             assertTrue(assertThrows(UncheckedIOException.class, () -> Run.resume(saved))
                     .getMessage()
                     .contains("table.csv"));
         }
-    }
-
-    @Test
-    void aCorrectionSinceSavingIsReported() {
-        Path saved = file(FORMAT_4, "label-flip.run");
-        assertEquals(
-                saved + " holds results of an earlier Grapevine, which may have been corrected since."
-                        + " To compute them again, run the experiment instead of resuming it.",
-                notes(() -> Run.resume(saved).close()));
     }
 
     @Test

@@ -22,7 +22,6 @@ import grapevine.algorithms.GradientTracking;
 import grapevine.algorithms.LocalOnly;
 import grapevine.channel.Choco;
 import grapevine.channel.Quantized;
-import grapevine.consensus.GeometricMedian;
 import grapevine.core.Measurement;
 import grapevine.core.Verdict;
 import grapevine.data.Csv;
@@ -30,7 +29,6 @@ import grapevine.data.Points2d;
 import grapevine.data.Showers;
 import grapevine.fixtures.StoredCells;
 import grapevine.fixtures.StoredFiles;
-import grapevine.graph.Topology;
 import grapevine.lab.formats.Corrections;
 import grapevine.lab.store.RunResult;
 import java.io.IOException;
@@ -87,6 +85,11 @@ class StoredSweepsTest {
         return copy;
     }
 
+    /** A copy whose runs are found even if a rule of theirs has been corrected, which shows that their keys still hold. */
+    private Path current(String release, String name) throws IOException {
+        return StoredFiles.withRevision(Corrections.REVISION, copy(release, name));
+    }
+
     @Test
     void aSavedSweepIsNotComputedAgain() throws IOException {
         Path saved = copy("sweep.json");
@@ -118,14 +121,16 @@ class StoredSweepsTest {
     }
 
     @Test
-    void resultsFromBeforeACorrectionAreUsedWithANote() throws IOException {
-        Sweep sweep = once(RING.topology(Topology.complete(6)).consensus(new GeometricMedian()));
-        Path saved = copy("sweep.json");
-        assertTrue(notes(() -> sweep.saveTo(saved).run(2)).contains("results of an earlier Grapevine"));
-        assertEquals(-1, Files.mismatch(saved, file(FORMAT_4, "sweep.json")));
-        Sweep fresh = sweep.saveTo(folder.resolve("new.json"));
-        fresh.run(2);
-        assertEquals("", notes(() -> fresh.run(2)));
+    void aSweepOfAReleaseGivesTodaysNumbersAndKeepsItsOwn() throws IOException {
+        try (StoredCells cells = new StoredCells("0.8.0-cell")) {
+            Sweep sweep = cells.value(Sweep.class, "ofOptions");
+            Path saved = copy("0.8.0", "options.json");
+            int rows = StoredResults.table(saved).rowCount();
+            Results results = sweep.saveTo(saved).run(2);
+            assertArrayEquals(tidyLosses(sweep.run(2)), tidyLosses(results), 1e-5);
+            assertTrue(results.computed() > 0 && results.computed() < results.size());
+            assertTrue(StoredResults.table(saved).rowCount() > rows);
+        }
     }
 
     @Test
@@ -149,7 +154,7 @@ class StoredSweepsTest {
     }
 
     private void assertAnswered(String release, String name, Sweep sweep) throws IOException {
-        copy(release, name + ".answers");
+        current(release, name + ".answers");
         Results results = sweep.on(Cluster.file(copy(release, name))).run(2);
         assertEquals(results.size(), results.done(), release + " " + name);
     }
@@ -260,13 +265,8 @@ class StoredSweepsTest {
 
     @ParameterizedTest
     @MethodSource(SINCE_SIXTH)
-    void judgementsAndNumbersAreCalledOldOnlyAfterACorrection(String release) throws IOException {
-        boolean old = noted(release, "revision", Integer.class) < Corrections.REVISION;
-        Reproduction paper = new Reproduction(copy(release, "paper"), Scale.NOTEBOOK);
-        for (String said : List.of(
-                notes(() -> Judgement.from(file(release, "judgement.json"))),
-                notes(() -> paper.numbers("pixels", () -> new double[0][]))))
-            assertEquals(old, said.contains("results of an earlier Grapevine"), said);
+    void aJudgementSaysThatItIsOlderThanACorrection(String release) {
+        assertTrue(notes(() -> Judgement.from(file(release, "judgement.json"))).contains("before a correction"));
     }
 
     @Tag("long")
@@ -291,8 +291,8 @@ class StoredSweepsTest {
                 sweep = sweep.setting(name, e -> name.equals("evaluate-on") ? SAMPLED : run.experiment());
             }
         }
-        assertEquals(0, sweep.saveTo(copy(release, stem + ".json")).run(2).computed());
-        assertEquals(0, sweep.reuse(file(release, stem + ".csv")).run(2).computed());
+        assertEquals(0, sweep.saveTo(current(release, stem + ".json")).run(2).computed());
+        assertEquals(0, sweep.reuse(current(release, stem + ".csv")).run(2).computed());
         assertAnswered(release, stem + ".jobs", sweep);
     }
 
@@ -322,10 +322,10 @@ class StoredSweepsTest {
 
     /** A saved sweep, its published runs and the answers of its jobs give these losses after two rounds. */
     private void assertFoundEverywhere(String release, String stem, Sweep sweep, double[] losses) throws IOException {
-        Results saved = sweep.saveTo(copy(release, stem + ".json")).run(2);
-        Results published = sweep.reuse(file(release, stem + ".csv")).run(2);
+        Results saved = sweep.saveTo(current(release, stem + ".json")).run(2);
+        Results published = sweep.reuse(current(release, stem + ".csv")).run(2);
         assertEquals(0, saved.computed() + published.computed());
-        copy(release, stem + ".jobs.answers");
+        current(release, stem + ".jobs.answers");
         Results answered = sweep.on(Cluster.file(copy(release, stem + ".jobs"))).run(2);
         for (Results results : List.of(saved, published, answered)) {
             Table all = results.tidy();
@@ -362,14 +362,9 @@ class StoredSweepsTest {
             assertFoundEverywhere(LATEST, "own-sweep", cells.value(Sweep.class, "ofOwnCode"), losses);
             Claim claim = cells.value(Claim.class, "claim")
                     .on((ready, answered) -> assertEquals(0, ready.get().size(), "runs to compute"));
-            for (Claim stored :
-                    List.of(claim.saveTo(copy(LATEST, "own-claim.json")), claim.reuse(file(LATEST, "own-claim.csv"))))
+            for (Claim stored : List.of(
+                    claim.saveTo(current(LATEST, "own-claim.json")), claim.reuse(current(LATEST, "own-claim.csv"))))
                 assertArrayEquals(noted(LATEST, "judgement.json", double[][].class), scores(stored.run()));
-            for (String name : List.of("own-sweep.json", "own-claim.json")) // so no key has changed
-            assertEquals(
-                        -1,
-                        Files.mismatch(
-                                file(LATEST, name), folder.resolve(LATEST).resolve(name)));
         }
     }
 
@@ -389,12 +384,12 @@ class StoredSweepsTest {
                 .seeds(1);
         double[] expected = noted(release, "faults", double[].class);
         for (Sweep stored :
-                List.of(sweep.saveTo(copy(release, "faults.json")), sweep.reuse(file(release, "faults.csv")))) {
+                List.of(sweep.saveTo(current(release, "faults.json")), sweep.reuse(current(release, "faults.csv")))) {
             Results results = stored.run(4);
             assertEquals(0, results.computed());
             assertArrayEquals(expected, losses(results));
         }
-        copy(release, "faults.jobs.answers");
+        current(release, "faults.jobs.answers");
         assertArrayEquals(
                 expected,
                 losses(sweep.on(Cluster.file(copy(release, "faults.jobs"))).run(4)));

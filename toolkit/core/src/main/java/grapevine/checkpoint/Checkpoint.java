@@ -88,6 +88,11 @@ public record Checkpoint(
             throw new IllegalArgumentException("resume needs a saved run, got the folder " + file);
         LfsPointer.refuse(file);
         if (!sealed(file)) throw damaged(file, null);
+        return readUnchecked(file);
+    }
+
+    /** Reads all but the arrays, without the pass over the whole file that shows whether it is intact. */
+    public static Checkpoint readUnchecked(Path file) throws IOException {
         try (ZipInputStream zip = open(file, JSON)) {
             byte[] json = zip.readNBytes((int) Math.min(MOST, Files.size(file))); // packed data may claim far more
             Head head = GSON.fromJson(new String(json, StandardCharsets.UTF_8), Head.class);
@@ -122,7 +127,8 @@ public record Checkpoint(
                 cause);
     }
 
-    private static boolean sealed(Path file) throws IOException {
+    /** Whether a file ends with the hash of all that comes before. */
+    public static boolean sealed(Path file) throws IOException {
         if (Files.size(file) < SEAL) return false;
         try (RandomAccessFile end = new RandomAccessFile(file.toFile(), "r")) {
             byte[] seal = new byte[SEAL];
@@ -158,24 +164,13 @@ public record Checkpoint(
      */
     public <S extends Record & Algorithm.State> RunState<S> state(S start, int mostDraws, NDManager manager) {
         Map<String, NDArray> arrays = arrays(manager);
-        if (numbers.containsKey(StoredRows.PREFIX))
-            for (String name : GSON.fromJson(numbers.get(StoredRows.PREFIX), String[].class))
-                StoredRows.join(arrays, name, start.models().size(0));
-        Map<String, Object> values = new LinkedHashMap<>();
-        Records.components(start).forEach((name, value) -> {
-            if (value instanceof NDArray first && StoredComponents.isAdded(start.getClass(), name))
-                arrays.computeIfAbsent(
-                        name, absent -> SparseRows.copy(first, manager)); // the state has gained it since
-            values.put(name, value(name, value, arrays));
-        });
+        S state = state(start, arrays, manager, true);
         List<NDArray> draws = new ArrayList<>();
         for (int k = 0; arrays.containsKey(DRAWS + k); k++)
             draws.add((NDArray) value(DRAWS + k, start.models(), arrays));
         if (draws.size() > mostDraws)
             throw new IllegalArgumentException(
                     "resume needs at most " + mostDraws + " draws, got a state with " + draws.size());
-        @SuppressWarnings("unchecked")
-        S state = Records.rebuild((Class<S>) start.getClass(), values);
         RunState.Met[] overtaken = GSON.fromJson(numbers.get(OVERTAKEN), RunState.Met[].class);
         RunState.PrivacyUse[] privacy = GSON.fromJson(numbers.get(PRIVACY), RunState.PrivacyUse[].class);
         return new RunState<>(
@@ -189,6 +184,27 @@ public record Checkpoint(
                 privacy == null ? List.of() : Arrays.asList(privacy),
                 shares(arrays),
                 SavedNetwork.read(numbers.get(NETWORK), arrays));
+    }
+
+    /** The algorithm's saved state, whichever shapes its arrays have. */
+    public <S extends Record & Algorithm.State> S anyState(S start, NDManager manager) {
+        return state(start, arrays(manager), manager, false);
+    }
+
+    @SuppressWarnings("unchecked")
+    private <S extends Record & Algorithm.State> S state(
+            S start, Map<String, NDArray> arrays, NDManager manager, boolean sameShapes) {
+        if (numbers.containsKey(StoredRows.PREFIX))
+            for (String name : GSON.fromJson(numbers.get(StoredRows.PREFIX), String[].class))
+                StoredRows.join(arrays, name, start.models().size(0));
+        Map<String, Object> values = new LinkedHashMap<>();
+        Records.components(start).forEach((name, value) -> {
+            if (value instanceof NDArray first && StoredComponents.isAdded(start.getClass(), name))
+                arrays.computeIfAbsent(
+                        name, absent -> SparseRows.copy(first, manager)); // the state has gained it since
+            values.put(name, value(name, sameShapes || !arrays.containsKey(name) ? value : arrays.get(name), arrays));
+        });
+        return Records.rebuild((Class<S>) start.getClass(), values);
     }
 
     /** Each entry has the call, the round and the number of parts. */

@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** Measures the clients of a run between two rounds, and keeps the history and the time that the run has taken. */
 final class Measurements {
@@ -36,6 +37,7 @@ final class Measurements {
     private AppendOnlyList<Measurement> history = new AppendOnlyList<>();
     private Measurement latest; // null until it is asked for
     private Measurement full; // the same on the whole test set
+    private UnaryOperator<String> refusal; // of anything new, by what it needs; null: all is possible
     double seconds; // of all rounds
     double testingSeconds, otherSeconds; // since the simulation was created
 
@@ -84,6 +86,20 @@ final class Measurements {
         history = new AppendOnlyList<>();
         rows.forEach(history::add);
         forgetLatest();
+    }
+
+    /** From now on, it has only its history, and refuses to measure. */
+    void freeze(UnaryOperator<String> reason) {
+        refusal = reason;
+        latest = hasCurrent() ? history.last() : null;
+    }
+
+    boolean isFrozen() {
+        return refusal != null;
+    }
+
+    void requireUnfrozen(String what) {
+        if (isFrozen()) throw new IllegalStateException(refusal.apply(what));
     }
 
     Measurement latest() {
@@ -154,6 +170,7 @@ final class Measurements {
     }
 
     Map<String, double[]> measure(List<Metric> metrics, boolean timed) {
+        requireUnfrozen("a new measurement");
         Map<String, double[]> values = new LinkedHashMap<>();
         execution.reading(scope -> {
             draws.lend(scope);
@@ -185,12 +202,13 @@ final class Measurements {
     }
 
     History history() {
-        return hasCurrent() ? recorded() : new History(history.copyWith(latest()), chosen.subject());
+        return hasCurrent() || isFrozen() ? recorded() : new History(history.copyWith(latest()), chosen.subject());
     }
 
     void markFork(Measurements other) {
-        Measurement theirs =
-                other.hasCurrent() && !other.outdated(other.history.last()) ? other.history.last() : other.latest();
+        Measurement theirs = other.hasCurrent() && !other.outdated(other.history.last())
+                ? other.history.last()
+                : (other.isFrozen() ? this : other).latest();
         endHistoryWith(theirs); // which says who has crashed
         Map<String, double[]> values = new LinkedHashMap<>(theirs.values());
         latest().values().forEach(values::putIfAbsent);

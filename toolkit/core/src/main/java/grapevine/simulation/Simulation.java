@@ -39,6 +39,7 @@ import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * A run in progress. {@code runRound} shows the whole of a round.
@@ -398,6 +399,28 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
         PrivacyRules.warnOfRounds(plan);
         measurements.restore(saved.history(), saved.seconds());
         loggedSince = execution.round();
+    }
+
+    /** Takes only the algorithm's state and the history of a saved run, whose arrays may have any shape. */
+    public void restoreToRead(Checkpoint saved) {
+        try (NDManager scope = base.newSubManager()) {
+            execution.replace(saved.anyState(execution.state(), scope), saved.round());
+        }
+        measurements.restore(saved.history(), saved.seconds());
+    }
+
+    /**
+     * From now on, it keeps its state and its history, and {@link #requireUnfrozen} and all measurements throw.
+     *
+     * @param refusal gives the message for what is refused
+     */
+    public void freeze(UnaryOperator<String> refusal) {
+        measurements.freeze(refusal);
+    }
+
+    /** Rejects a call if the simulation is {@linkplain #freeze frozen}. */
+    public void requireUnfrozen(String call) {
+        measurements.requireUnfrozen(call);
     }
 
     /**

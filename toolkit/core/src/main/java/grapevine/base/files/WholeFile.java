@@ -72,7 +72,7 @@ public final class WholeFile {
     }
 
     /** Follows a chain of symbolic links to its target, which need not exist. */
-    private static Path end(Path path) throws IOException {
+    static Path end(Path path) throws IOException {
         Path end = path;
         for (int links = 0; Files.isSymbolicLink(end); links++) {
             if (links == MOST_LINKS) throw new FileSystemLoopException(path.toString());

@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 public record KeptCopies(Path file) {
     private static final String UNKNOWN = "-unknown";
     private static final Pattern NAME = Pattern.compile("\\d{1,18}(-round-\\d+\\.run|" + UNKNOWN + ")");
-    private static final int MOST_UNKNOWN = 5;
 
     private Path folder() {
         return file.resolveSibling(file.getFileName() + ".kept");
@@ -34,17 +33,14 @@ public record KeptCopies(Path file) {
         return keep("-round-" + round + ".run");
     }
 
-    /**
-     * Keeps a damaged or foreign file, and returns a sentence that says where. Nothing tells what such copies are worth,
-     * so they are never deleted.
-     *
-     * @throws IOException if there are too many already
-     */
+    /** Keeps a file that is no saved run, and returns the copy. */
+    public Path keepOther() throws IOException {
+        return keep(UNKNOWN);
+    }
+
+    /** Keeps a damaged or foreign file, and returns a sentence that says where. */
     public String keepUnknown() throws IOException {
-        if (all().stream().filter(KeptCopies::isUnknown).count() >= MOST_UNKNOWN)
-            throw new IOException("it is damaged or something else, and " + folder() + " holds " + MOST_UNKNOWN
-                    + " such files already; move or delete them");
-        return file + " was damaged or something else. It is kept as " + keep(UNKNOWN) + ".";
+        return file + " was damaged or something else. It is kept as " + keepOther() + ".";
     }
 
     /** The file stays in place until it is replaced, so a crash or a failed write never leaves its path empty. */

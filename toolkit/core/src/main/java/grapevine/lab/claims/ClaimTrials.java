@@ -114,7 +114,7 @@ public final class ClaimTrials implements Trials.Group {
         return Optional.ofNullable(known.get(run)).map(one -> Score.of(one.result));
     }
 
-    /** The result of a job among published runs; rejects those on other data. */
+    /** The result of a job among published runs. */
     private Optional<RunResult> published(ContenderSettings contender, Job job) {
         PublishedRuns file = store.published;
         if (file.isEmpty()) return Optional.empty();
@@ -122,18 +122,16 @@ public final class ClaimTrials implements Trials.Group {
         List<PublishedRuns.Entry> found = file.find(job.publishedKey()).toList();
         if (found.isEmpty()) return Optional.empty();
         String data = contender.checksum();
-        List<PublishedRuns.Entry> same = found.stream()
-                .filter(one -> DataIdentity.matches(one.data(), data))
-                .toList();
-        if (same.isEmpty())
-            throw file.otherData(contender.toString(), found.get(0).data(), data);
-        for (PublishedRuns.Entry entry : same)
+        for (PublishedRuns.Entry entry : found)
             require(
                     !entry.rows().isEmpty() && entry.measured("value") && entry.measured("cost"),
                     "reuse(path) needs a value and a cost for each run, got none for " + Quoted.of(entry.name()));
         return file.take(
-                        same.stream(),
-                        entry -> store.objection(job, entry),
+                        found.stream(),
+                        job.setup(),
+                        entry -> DataIdentity.matches(entry.data(), data)
+                                ? store.objection(job, entry)
+                                : Optional.of(ReuseCheck.Objection.OTHER_DATA),
                         store::note,
                         entry -> new ClaimRunCheck(
                                 file.fileName(entry),
@@ -230,7 +228,7 @@ public final class ClaimTrials implements Trials.Group {
                                 job(run).name(),
                                 key,
                                 run.contender().checksum(),
-                                "", // reuse(path) refuses any other data
+                                "", // a claim loads its data, and takes no run on others
                                 result,
                                 result.history().rows())));
         if (result.usage() != null) warnOfOptions(run.contender(), result.usage());

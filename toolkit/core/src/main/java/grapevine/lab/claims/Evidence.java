@@ -23,13 +23,10 @@ public final class Evidence {
 
     public final ClaimScores data;
     private final List<PublishedRuns.Entry> runs; // none if it was opened from a file
-    final int revision; // the earliest of its runs
+    final int revision; // under whose rules its scores hold
 
     public Evidence(ClaimScores data, List<PublishedRuns.Entry> runs) {
-        this(
-                data,
-                runs,
-                runs.stream().mapToInt(PublishedRuns.Entry::revision).min().orElse(Corrections.REVISION));
+        this(data, runs, Corrections.REVISION);
     }
 
     Evidence(ClaimScores data, List<PublishedRuns.Entry> runs, int revision) {

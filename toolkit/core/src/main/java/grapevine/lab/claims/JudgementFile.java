@@ -9,7 +9,6 @@ import grapevine.base.files.WholeFile;
 import grapevine.base.stored.Persistent;
 import grapevine.lab.claims.ClaimScores.Side;
 import grapevine.lab.formats.Corrections;
-import grapevine.lab.formats.VerifiedResults;
 import grapevine.lab.store.RunResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,9 +46,9 @@ public final class JudgementFile {
             ClaimScores data = RunResult.GSON.fromJson(json, ClaimScores.class);
             Records.require(complete(data), damaged + ", which is damaged or something else");
             int revision = RunResult.GSON.fromJson(json, Header.class).revision();
-            Corrections.note(revision, file, "run the claim")
-                    .filter(note -> !VerifiedResults.lists(file, json))
-                    .ifPresent(Notice.OLD_FILE::print);
+            if (revision < Corrections.REVISION)
+                Notice.OLD_FILE.print(
+                        file + " was judged before a correction of Grapevine; claim.run() judges it today.");
             return new Evidence(data, List.of(), revision);
         } catch (JsonParseException | NumberFormatException | TextDecoder.WrongEncoding e) {
             throw new IllegalArgumentException(damaged + ", which is damaged or something else", e);

@@ -4,11 +4,14 @@ import com.google.gson.JsonParseException;
 import grapevine.base.Notice;
 import grapevine.base.files.HeldFiles;
 import grapevine.base.files.WholeFile;
+import grapevine.checkpoint.parts.KeptCopies;
+import grapevine.lab.formats.Corrections;
 import grapevine.lab.migration.OldKeys;
 import grapevine.lab.store.JobContents;
 import grapevine.lab.store.JobParcel;
 import grapevine.lab.store.ReuseCheck;
 import grapevine.lab.store.RunResult;
+import grapevine.lab.trials.Job;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
@@ -41,26 +44,32 @@ public final class Answers {
     }
 
     /**
-     * The answer to a job; empty if there is none, or if its code now gives other numbers.
+     * The answer to a job; empty if there is none, if it is outdated, or if its code now gives other numbers.
      *
      * @param contents gives what the job was packed from, by which an answer under an old name is found
      * @param run the job, which is begun here if it has a user's code
      */
-    public Optional<String> find(JobParcel job, Supplier<Optional<JobContents>> contents, ReuseCheck.Repeatable run)
+    public Optional<String> find(JobParcel job, Supplier<Optional<JobContents>> contents, Supplier<Job> run)
             throws IOException {
         if (job.label.obstacle() != null && said.add(job.label.obstacle()))
             Notice.REUSE.print("Answers in " + folder
                     + " are found by what is sent, and only their first rounds are checked, since "
-                    + job.label.obstacle() + ". Delete that folder after a change.");
+                    + job.label.obstacle() + ". After such a change, give the jobs another file.");
         Optional<OldKeys.Found> old = Files.exists(file(job.name())) ? Optional.empty() : oldName(contents);
         Path file = file(old.map(OldKeys.Found::name).orElseGet(job::name));
         try {
             String answer = Files.readString(file);
             boolean coversLess = old.filter(OldKeys.Found::coversLess).isPresent();
-            if (job.label.pieces().isEmpty() && !coversLess) return Optional.of(answer);
-            RunResult stored = RunResult.GSON.fromJson(answer, RunResult.class);
-            boolean holds = stored.failed() != null
-                    || isKept(job, file, check.objection(run, job.label.pieces(), coversLess, stored));
+            RunResult stored = RunResult.parse(answer);
+            if (stored.failed() != null) return Optional.of(answer);
+            if (stored.revision() < Corrections.REVISION) {
+                Optional<ReuseCheck.Objection> outdated =
+                        ReuseCheck.outdated(stored.revision(), run.get().setup());
+                outdated.map(found -> found.note(folder)).filter(said::add).ifPresent(Notice.REUSE::print);
+                if (outdated.isPresent()) return Optional.empty();
+            }
+            ReuseCheck.Repeatable again = first -> run.get().difference(first);
+            boolean holds = isKept(job, file, check.objection(again, job.label.pieces(), coversLess, stored));
             return holds ? Optional.of(answer) : Optional.empty();
         } catch (NoSuchFileException none) {
             return Optional.empty();
@@ -97,14 +106,16 @@ public final class Answers {
     private boolean isKept(JobParcel job, Path file, Optional<ReuseCheck.Objection> objection) throws IOException {
         Path outdated = folder.resolve(job.name() + ".outdated");
         if (objection.isEmpty()) {
-            if (Files.exists(outdated)) HeldFiles.delete(outdated);
+            if (Files.exists(outdated)) {
+                new KeptCopies(outdated).keepOther();
+                HeldFiles.delete(outdated);
+            }
             return true;
         }
         if (objection.get().failed() || Files.exists(outdated)) {
             if (said.add("kept"))
                 Notice.CHANGED_INPUT.print(
-                        folder + " holds runs " + objection.get().text()
-                                + ". They are used as the cluster gave them; delete that folder to compute them again.");
+                        folder + " holds runs " + objection.get().text() + ". They are used as the cluster gave them.");
             return true;
         }
         HeldFiles.move(file, outdated, StandardCopyOption.REPLACE_EXISTING);
@@ -112,20 +123,22 @@ public final class Answers {
         return false;
     }
 
-    /** Writes an answer. A job that is started again and fails does not replace its earlier result. */
+    /** Writes an answer, and keeps a copy of an outdated one. A job that fails does not replace its earlier result. */
     public void write(JobParcel job, RunResult answer) throws IOException {
         Path file = file(job.name());
-        if (answer.failed() == null || !hasResult(file))
-            WholeFile.write(file, beside -> Files.writeString(beside, RunResult.GSON.toJson(answer)));
+        Optional<RunResult> earlier = result(file);
+        if (answer.failed() != null && earlier.isPresent()) return;
+        if (earlier.filter(run -> run.revision() != answer.revision()).isPresent()) new KeptCopies(file).keepOther();
+        WholeFile.write(file, beside -> Files.writeString(beside, RunResult.GSON.toJson(answer)));
     }
 
-    private static boolean hasResult(Path answer) throws IOException {
-        if (!Files.exists(answer)) return false;
+    private static Optional<RunResult> result(Path answer) throws IOException {
+        if (!Files.exists(answer)) return Optional.empty();
         try {
-            RunResult earlier = RunResult.GSON.fromJson(Files.readString(answer), RunResult.class);
-            return earlier != null && earlier.failed() == null;
+            return Optional.ofNullable(RunResult.parse(Files.readString(answer)))
+                    .filter(run -> run.failed() == null);
         } catch (JsonParseException | CharacterCodingException damaged) {
-            return false;
+            return Optional.empty();
         }
     }
 }

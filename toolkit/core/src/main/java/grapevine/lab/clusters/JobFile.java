@@ -69,8 +69,7 @@ public record JobFile(Path file, OwnFunctions functions) implements Machines {
             int position = k;
             Supplier<Optional<JobContents>> contents = () ->
                     ready instanceof JobContents.Ready known ? Optional.of(known.contents(position)) : Optional.empty();
-            Optional<String> answer = answers.find(
-                    job, contents, first -> SentJobs.unpack(job, functions).difference(first));
+            Optional<String> answer = answers.find(job, contents, () -> SentJobs.unpack(job, functions));
             if (answer.isEmpty()) continue;
             answered.accept(k, answer.get());
             some = true;

@@ -49,6 +49,9 @@ public final class CellCode {
     /** The methods of DJL's arrays and managers that they call. */
     public final Set<String> arrayCalls = new LinkedHashSet<>();
 
+    /** All methods that they call, as {@code java/util/List.of}. */
+    private final Set<String> calls = new LinkedHashSet<>();
+
     public CellCode() {
         this(false);
     }
@@ -56,6 +59,16 @@ public final class CellCode {
     /** @param withoutVar whether {@link #addAround} also ignores what computes a {@code var}, unlike in stored keys */
     CellCode(boolean withoutVar) {
         omitted = withoutVar ? List.of(COMPUTES, COMPUTES_VAR) : List.of(COMPUTES);
+    }
+
+    /** Whether a class from a cell, or what it uses, has this call; true if not all of that code is at hand. */
+    public static boolean mayCall(Class<?> type, String method) {
+        if (CodeHash.of(type).isEmpty()) return true;
+        CellCode code = new CellCode();
+        code.add(type);
+        return code.calls.contains(method)
+                || !code.fromAddedJars.isEmpty()
+                || code.variables.stream().anyMatch(field -> !field.getType().isPrimitive());
     }
 
     /** Adds a class and those that it refers to, unless they come from a jar or folder, which all machines have. */
@@ -119,6 +132,7 @@ public final class CellCode {
             @Override
             public String mapMethodName(String owner, String name, String descriptor) {
                 FileUse.of(owner, name, descriptor).forEach(fileUses::add);
+                calls.add(owner + "." + name);
                 if (owner.startsWith("ai/djl/ndarray/ND")) arrayCalls.add(name);
                 return name;
             }

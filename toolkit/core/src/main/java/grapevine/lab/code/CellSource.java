@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.codec.digest.DigestUtils;
@@ -50,16 +51,18 @@ final class CellSource {
     private CellSource() {}
 
     /** Empty if the kernel hides the source, or if the code uses classes from a folder. */
-    static Optional<CodeSummary> read(Class<?> type) {
+    static Optional<CodeSummary> read(Class<?> type, boolean wholeStatement) {
         try {
-            return new CellSource().summary(type);
+            return new CellSource().summary(type, wholeStatement);
         } catch (IllegalArgumentException kernelHidesItsCode) {
             return Optional.empty();
         }
     }
 
-    private Optional<CodeSummary> summary(Class<?> type) {
-        add(type.getNestHost());
+    private Optional<CodeSummary> summary(Class<?> type, boolean wholeStatement) {
+        // Only its statement tells a lambda from another of the same interface.
+        boolean alone = type.isHidden() && LambdaSites.of(type).targets().size() == 1;
+        add(type.getNestHost(), alone && !wholeStatement);
         for (Class<?> implemented : type.getInterfaces()) // a lambda does not name it
         if (CellBytecode.isFromCell(implemented)) add(implemented.getNestHost());
         if (type.isHidden()) compiled.addAround(type);
@@ -104,15 +107,22 @@ final class CellSource {
         return NUMBERS.matcher(text).replaceAll("");
     }
 
-    @SuppressWarnings("ReferenceEquality")
     private void add(Class<?> wrapper) {
+        add(wrapper, false);
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private void add(Class<?> wrapper, boolean onlyFunctions) {
         if (wrappers.putIfAbsent(wrapper, new TreeSet<>()) != null) return;
         CellTypes.Source source = CellTypes.source(wrapper);
-        for (String code : source.snippets()) {
-            Snippet snippet = SNIPPETS.get(wrapper)
-                    .computeIfAbsent(List.of(code, source.wrapped()), any -> SourceTokens.of(code)
-                            .map(tokens -> Snippet.of(tokens, source.wrapped(), wrapper.getClassLoader())))
-                    .orElseThrow(IllegalArgumentException::new);
+        Function<String, Snippet> parsed = code -> SNIPPETS.get(wrapper)
+                .computeIfAbsent(List.of(code, source.wrapped()), any -> SourceTokens.of(code)
+                        .map(tokens -> Snippet.of(tokens, source.wrapped(), wrapper.getClassLoader())))
+                .orElseThrow(IllegalArgumentException::new);
+        Stream<Snippet> snippets = source.snippets().stream().map(parsed);
+        if (onlyFunctions)
+            snippets = snippets.flatMap(whole -> whole.functions().stream().map(parsed));
+        for (Snippet snippet : snippets.toList()) {
             wrappers.get(wrapper).add(snippet.hash());
             parts.add(snippet.hash());
             for (Class<?> named : snippet.classes())

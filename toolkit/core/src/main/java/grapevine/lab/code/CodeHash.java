@@ -1,8 +1,10 @@
 package grapevine.lab.code;
 
+import grapevine.base.Facades;
 import grapevine.base.Records;
 import grapevine.base.files.StoredPaths;
 import grapevine.base.stored.StoredComponents;
+import grapevine.data.Source;
 import grapevine.lab.formats.StoredGraphs;
 import grapevine.lab.formats.StoredNames;
 import java.io.File;
@@ -16,6 +18,7 @@ import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -34,6 +37,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,8 +49,9 @@ import org.apache.commons.codec.digest.DigestUtils;
  * whole is never guessed.
  *
  * <p>The hash covers the source of records and lambdas, of the notebook's methods and classes that they use, what their
- * names import, and the added jars that they use. A lambda or an anonymous class counts with its whole statement, and a
- * method with all others of its name. Names of files that a {@code StringBuilder} or calls such as {@code replace} make
+ * names import, and the added jars that they use. A lambda counts with the other lambdas of its statement, and with the
+ * whole statement if one of them has the same interface. An anonymous class counts with its statement, and a method with
+ * all others of its name. Names of files that a {@code StringBuilder} or calls such as {@code replace} make
  * are not seen.
  *
  * <p>Comments, layout, the order of cells and unused imports do not change it. Nor does another name for a local
@@ -63,13 +68,17 @@ public final class CodeHash {
             + "|StringBuilder)|java\\.math\\.\\w+|java\\.time\\.(Duration|Instant|Local\\w+)|java\\.util\\.(BitSet|Locale"
             + "|UUID|concurrent\\.atomic\\.Atomic(Boolean|Integer|Long))|ai\\.djl\\.ndarray\\.types\\.Shape");
 
-    private static final CodeSummary.Cache SOURCE = new CodeSummary.Cache(CellSource::read),
-            BYTECODE = new CodeSummary.Cache(CellBytecode::read);
+    private static final Map<Basis, CodeSummary.Cache> CODE = Map.of(
+            Basis.SOURCE, new CodeSummary.Cache(type -> CellSource.read(type, false)),
+            Basis.STATEMENTS, new CodeSummary.Cache(type -> CellSource.read(type, true)),
+            Basis.BYTECODE, new CodeSummary.Cache(CellBytecode::read));
 
     /** What the hash of code is computed from. */
     public enum Basis {
         /** The source; for code without it, as in a job or in plain JShell, the bytecode. */
         SOURCE,
+        /** The source, with the whole statement around each lambda. */
+        STATEMENTS,
         /** The bytecode, which depends on the version of Java. */
         BYTECODE
     }
@@ -110,20 +119,23 @@ public final class CodeHash {
     private final Set<Class<?>> seen = new HashSet<>();
     private final Queue<CodeSummary> unread = new ArrayDeque<>(); // code whose static fields are still to be hashed
     private final Map<LambdaSites, Set<Class<?>>> lambdas = new LinkedHashMap<>();
+    private final List<Source> sources = new ArrayList<>();
     private final NamedFiles files = new NamedFiles();
     private final Set<FileUse> fileUses = EnumSet.noneOf(FileUse.class);
+    private final Basis basis;
     private final boolean compiled;
     private final Object declared; // a function that its user has named, so that its statement need not tell it apart
     private Field reading; // null while the values themselves are hashed
     private boolean coversState;
 
-    private CodeHash(boolean compiled, Object declared) {
-        this.compiled = compiled;
+    private CodeHash(Basis basis, Object declared) {
+        this.basis = basis;
+        compiled = basis == Basis.BYTECODE;
         this.declared = declared;
     }
 
     private static Fingerprint of(List<?> values, boolean withFiles, Object declared, Basis basis) {
-        Fingerprint found = new CodeHash(basis == Basis.BYTECODE, declared).fingerprint(values, withFiles);
+        Fingerprint found = new CodeHash(basis, declared).fingerprint(values, withFiles);
         return found.hash() != null || basis == Basis.BYTECODE
                 ? found
                 : of(values, withFiles, declared, Basis.BYTECODE);
@@ -141,6 +153,19 @@ public final class CodeHash {
     /** The fingerprint of a function that has a name of its own, which tells it from other lambdas of its statement. */
     static Fingerprint ofNamedFunction(Object function, Basis basis) {
         return of(List.of(function), true, function, basis);
+    }
+
+    /**
+     * The fingerprint of a named function that may compute anything, and of its settings. Any file that they name counts.
+     *
+     * @param sources receives those that they hold
+     */
+    public static Fingerprint ofComputation(Object function, List<?> settings, Consumer<Source> sources) {
+        CodeHash hash = new CodeHash(Basis.SOURCE, function);
+        hash.fileUses.add(FileUse.MAY_READ);
+        Fingerprint found = hash.fingerprint(List.of(function, settings), true);
+        hash.sources.forEach(sources);
+        return found;
     }
 
     /** The hash of a class from a cell, without files; empty for other classes, and if a change could go unnoticed. */
@@ -215,6 +240,7 @@ public final class CodeHash {
         if (value == null) return "null";
         if (depth > DEEPEST) throw unreadable("a value that contains itself");
         if (value instanceof Class<?> type) return "class " + name(type);
+        if (value instanceof Source source) sources.add(source);
         Class<?> type = value.getClass();
         if (type.isHidden()) return lambda(value, depth);
         if (!isFromCell(value)) return content(value, depth);
@@ -241,7 +267,7 @@ public final class CodeHash {
     /** The code of a class from a cell, and the name of any other. */
     private String name(Class<?> type) {
         if (!CellBytecode.isFromCell(type)) return StoredNames.of(type);
-        CodeSummary code = (compiled ? BYTECODE : SOURCE)
+        CodeSummary code = CODE.get(basis)
                 .of(type)
                 .orElseThrow(() -> new UnidentifiedException(
                         "its code uses classes from a folder, or comes from a kernel that does not show it"));
@@ -284,6 +310,10 @@ public final class CodeHash {
             return type.getSimpleName() + DigestUtils.sha256Hex(value.toString());
         if (value instanceof Object[] array) return "array" + texts(Arrays.stream(array), depth);
         if (type.isArray()) return ofArray(value);
+        if (Facades.unwrap(value) instanceof Identified whole) {
+            fileUses.add(FileUse.MAY_READ); // an experiment reads its files when it runs
+            return text(whole.identity(), depth + 1);
+        }
         if (value instanceof Optional<?> perhaps) return "optional" + texts(perhaps.stream(), depth);
         if (value instanceof Properties all) // with its defaults, which are no entries
         return "properties"

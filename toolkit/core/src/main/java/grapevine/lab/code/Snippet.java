@@ -17,8 +17,9 @@ import org.apache.commons.codec.digest.DigestUtils;
  *
  * @param hash that of its tokens, and of what they import
  * @param classes those that it names, or whose static members it imports
+ * @param functions see {@link SourceTokens}
  */
-record Snippet(String hash, Set<Class<?>> classes) {
+record Snippet(String hash, Set<Class<?>> classes, List<String> functions) {
     private static final Pattern IMPORT = Pattern.compile("import (static )?([^;]+) \\. (\\S+) ;");
 
     private record Import(boolean isStatic, String owner, String name) {
@@ -58,7 +59,7 @@ record Snippet(String hash, Set<Class<?>> classes) {
                         if (!CellBytecode.isFromCell(found)) meanings.add(name + " " + found.getName());
                     });
         }
-        return new Snippet(DigestUtils.sha256Hex(tokens.text() + meanings), classes);
+        return new Snippet(DigestUtils.sha256Hex(tokens.text() + meanings), classes, tokens.functions());
     }
 
     /** Whether a library's class has a static member of this name. */

@@ -6,7 +6,10 @@ import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.EnhancedForLoopTree;
 import com.sun.source.tree.IdentifierTree;
+import com.sun.source.tree.LambdaExpressionTree;
+import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.TryTree;
 import com.sun.source.tree.VariableTree;
@@ -46,8 +49,9 @@ import javax.tools.ToolProvider;
  *
  * @param freeNames the names that it uses and does not declare, such as {@code Math} and {@code java.util.List}
  * @param variableNames the names that it uses for variables of its own, and so perhaps for classes too
+ * @param functions the code of its outermost lambdas, method references, methods and classes
  */
-record SourceTokens(String text, Set<String> freeNames, Set<String> variableNames) {
+record SourceTokens(String text, Set<String> freeNames, Set<String> variableNames, List<String> functions) {
     private static final Pattern ESCAPE = Pattern.compile("\\\\\\\\|\\\\u+(\\p{XDigit}{4})");
     private static final Pattern TOKEN = Pattern.compile(
             "(?<comment>//[^\\n\\r]*|/\\*.*?\\*/)|\"\"\"[ \\t\\f]*\\R(?<block>(?:[^\"\\\\]++|\\\\.|\"(?!\"\"))*+)\"\"\""
@@ -115,7 +119,10 @@ record SourceTokens(String text, Set<String> freeNames, Set<String> variableName
     private static final class Names extends TreePathScanner<Void, Void> {
         private final CompilationUnitTree unit;
         private final SourcePositions positions;
+        private final String code;
         private final int offset;
+        private final List<String> functions = new ArrayList<>();
+        private int functionsEnd;
         private final NavigableMap<Integer, String> tokens;
         private final List<Declared> declared = new ArrayList<>();
         private final Map<Integer, Tree> uses = new TreeMap<>(); // the class around each
@@ -123,8 +130,23 @@ record SourceTokens(String text, Set<String> freeNames, Set<String> variableName
         Names(CompilationUnitTree unit, SourcePositions positions, String code, int offset) {
             this.unit = unit;
             this.positions = positions;
+            this.code = code;
             this.offset = offset;
             tokens = split(code);
+        }
+
+        @Override
+        public Void scan(Tree tree, Void unused) {
+            boolean function = tree instanceof LambdaExpressionTree
+                    || tree instanceof MemberReferenceTree
+                    || tree instanceof MethodTree
+                    || tree instanceof ClassTree
+                    || (tree instanceof NewClassTree made && made.getClassBody() != null);
+            if (function && start(tree) >= functionsEnd) {
+                functionsEnd = Math.min(code.length(), end(tree));
+                functions.add(code.substring(start(tree), functionsEnd));
+            }
+            return super.scan(tree, null);
         }
 
         @Override
@@ -192,7 +214,7 @@ record SourceTokens(String text, Set<String> freeNames, Set<String> variableName
                     text.add("#" + locals.indexOf(meant.token()) + (certain ? "" : "#" + word));
                 }
             }
-            return new SourceTokens(String.join(" ", text).replaceFirst(" ;$", ""), free, variables);
+            return new SourceTokens(String.join(" ", text).replaceFirst(" ;$", ""), free, variables, functions);
         }
 
         /** The innermost one for the name at a position; null if there is none. */

@@ -12,6 +12,7 @@ import grapevine.data.Dataset;
 import grapevine.data.Source;
 import grapevine.lab.cards.ExperimentCard;
 import grapevine.lab.cards.LoadedData;
+import grapevine.lab.code.Identified;
 import grapevine.lab.setup.ChosenLearningRate;
 import grapevine.lab.setup.ExperimentText;
 import grapevine.lab.setup.FromData;
@@ -32,7 +33,7 @@ import java.nio.file.Path;
  */
 public record ExperimentSettings(
         Setup setup, ChosenLearningRate rate, boolean partitionChosen, Path tensorBoard, LoadedData loaded)
-        implements Changeable<ExperimentSettings>, HasCard {
+        implements Changeable<ExperimentSettings>, HasCard, Identified {
 
     public static ExperimentSettings of(Setup setup) {
         return new ExperimentSettings(setup, null, false, null, LoadedData.NONE);
@@ -93,6 +94,11 @@ public record ExperimentSettings(
                 partitionChosen,
                 tensorBoard,
                 loaded);
+    }
+
+    @Override
+    public Object identity() {
+        return setup.unsaved();
     }
 
     @Override

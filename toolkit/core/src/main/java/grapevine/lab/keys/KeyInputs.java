@@ -44,8 +44,8 @@ public record KeyInputs(
     }
 
     /** The hash of the text of an experiment, and the text itself of any other computation. */
-    String name() {
-        String text = text(fingerprint.hash());
+    String name(String codeHash) {
+        String text = text(codeHash);
         return setup == null ? text : StoredKey.hash(text);
     }
 

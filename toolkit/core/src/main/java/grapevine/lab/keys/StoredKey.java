@@ -26,7 +26,8 @@ public record StoredKey(
         Set<String> pieces = inputs.code().pieces();
         if (inputs.fingerprint().hash() == null)
             return unidentified(inputs.fingerprint().obstacle(), pieces);
-        return new StoredKey(marked(inputs.name(), inputs), null, pieces, inputs, name -> name);
+        return new StoredKey(
+                marked(inputs.name(inputs.fingerprint().hash()), inputs), null, pieces, inputs, name -> name);
     }
 
     public static StoredKey unidentified(String obstacle, Set<String> pieces) {
@@ -43,6 +44,11 @@ public record StoredKey(
         if (name == null) return this;
         return new StoredKey(
                 marked(next.apply(name), inputs), null, pieces, inputs, other -> next.apply(form.apply(other)));
+    }
+
+    /** The name that it would have with another hash of its code. */
+    public String nameWith(String codeHash) {
+        return marked(form.apply(marked(inputs.name(codeHash), inputs)), inputs);
     }
 
     private static String marked(String name, KeyInputs inputs) {

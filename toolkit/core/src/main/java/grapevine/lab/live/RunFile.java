@@ -1,16 +1,17 @@
 package grapevine.lab.live;
 
-import static grapevine.base.Records.require;
-
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import grapevine.base.Change;
 import grapevine.base.Notice;
 import grapevine.checkpoint.Checkpoint;
 import grapevine.core.GradientPrivacy;
+import grapevine.core.Measurement;
+import grapevine.core.Subject;
 import grapevine.data.io.FileLocks;
 import grapevine.lab.formats.Corrections;
 import grapevine.lab.migration.Migrations;
 import grapevine.lab.migration.OldData;
+import grapevine.lab.running.ChangedInputs;
 import grapevine.lab.running.Runner;
 import grapevine.lab.setup.DataFiles;
 import grapevine.lab.setup.ExperimentText;
@@ -23,12 +24,14 @@ import grapevine.lab.store.OwnCode;
 import grapevine.lab.store.RunIdentity;
 import grapevine.lab.store.RunInputs;
 import grapevine.lab.store.RunNoise;
+import grapevine.lab.store.RunResult;
 import grapevine.lab.store.Saved;
 import grapevine.lab.store.SettingsJson;
 import grapevine.lab.warnings.WarningLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,18 +40,20 @@ import java.util.function.UnaryOperator;
 
 /** Saves a run to its file, and resumes it from there. */
 final class RunFile {
-    private static final String ALGORITHM_START = "algorithmStart";
+    private static final String ALGORITHM_START = "algorithmStart", CORRECTIONS = "corrections";
     private static final SettingsJson READER =
             new SettingsJson("Run.resume(path)", "call experiment.resume(path)", OwnCode.NOTEBOOK);
 
     private RunFile() {}
 
     static void save(Runner run, Path path) {
+        run.loop.requireUnfrozen("save(path)");
         try {
             run.checkpointer.save("save(path)", path, () -> {
                 JsonObject json = experiment(run);
-                EditedCode.describe(
-                        json, run.setup, () -> run.newest().rows().stream().reduce((earlier, later) -> later));
+                Optional<Measurement> last = run.newest().rows().stream().reduce((earlier, later) -> later);
+                EditedCode.describe(json, run.setup, last);
+                last.ifPresent(row -> json.add(Saved.LAST, RunResult.GSON.toJsonTree(row)));
                 return json;
             });
         } catch (IOException e) {
@@ -61,7 +66,7 @@ final class RunFile {
         JsonObject json = settings(run.setup, run.code());
         json.addProperty(RunInputs.CHECKSUM, run.data);
         json.addProperty(RunIdentity.REVISION, run.revision);
-        json.addProperty(Corrections.WRITER, Corrections.RULES);
+        json.addProperty(Corrections.WRITER, Corrections.REVISION);
         json.asMap().putAll(run.marks.asMap());
         if (run.lineage.noise() != null) json.addProperty(RunNoise.NAME, run.lineage.noise());
         run.inputs.describe(json);
@@ -69,6 +74,8 @@ final class RunFile {
             json.add(RunIdentity.FORKS, run.lineage.json());
             json.addProperty(ALGORITHM_START, run.loop.algorithmStart());
         }
+        if (!run.lineage.corrections().isEmpty())
+            json.add(CORRECTIONS, RunResult.GSON.toJsonTree(run.lineage.corrections()));
         run.checkpointer.describe(json);
         run.stopping.describe(json);
         return json;
@@ -93,7 +100,7 @@ final class RunFile {
     }
 
     /**
-     * The run in a file. Prints what has changed since it was saved.
+     * The run in a file. It is frozen if its data or its code have changed since it was saved.
      *
      * @param typed the experiment as the user typed it again; null: it is read from the file
      */
@@ -116,24 +123,27 @@ final class RunFile {
         }
         JsonObject json = reading(file, () -> checkpoint.experiment().getAsJsonObject());
         Setup setup = reading(file, () -> resumed(json, file, typed, checkpoint.round()));
-        Lineage lineage = reading(
-                file, () -> Saved.readForks(json.get(RunIdentity.FORKS), json, setup, checkpoint.round(), READER));
+        Lineage lineage = reading(file, () -> lineage(json, setup, checkpoint));
         EditedCode code = reading(file, () -> new EditedCode(setup, checkpoint));
-        Optional<String> early = code.inFirstRounds(lineage); // before the run takes its own memory
+        // The first rounds are repeated before the run takes its own memory.
+        Optional<ChangedInputs> changed = otherData(json, setup, file).or(() -> code.byHash()
+                .or(() -> code.inFirstRounds(lineage).map(RunFile::byNumbers))
+                .map(how -> otherCode(file, how)));
         Runner run = new Runner(setup, RunNoise.resumed(setup, lineage, json, checkpoint.round()), null, false);
         try {
             if (!lineage.isEmpty())
                 run.loop.forked(lineage::network, json.get(ALGORITHM_START).getAsInt());
-            run.loop.restore(checkpoint);
             run.marks = Migrations.marks(json);
             run.revision = Math.min(run.revision, RunIdentity.revision(json));
-            run.checkpointer.resumed(json, file);
-            code.inSavedRound(run.loop)
-                    .or(() -> early)
-                    .ifPresent(difference ->
-                            Notice.CHANGED_INPUT.print("Your code, or a variable that it reads, has changed since "
-                                    + file + " was saved: " + difference + ". Further rounds use it as it is now."));
-            run.warnTo(new WarningLog());
+            if (changed.isEmpty()) {
+                run.loop.restore(checkpoint);
+                changed = code.inSavedRound(run.loop).map(how -> otherCode(file, byNumbers(how)));
+            }
+            if (changed.isPresent()) freeze(run, Saved.withLastMeasurement(checkpoint), changed.get());
+            else {
+                run.checkpointer.resumed(json, file);
+                run.warnTo(new WarningLog());
+            }
             return run;
         } catch (IOException e) {
             run.close();
@@ -143,6 +153,45 @@ final class RunFile {
             throw refused instanceof IllegalArgumentException
                     ? new IllegalArgumentException(refused.getMessage() + ", from " + file, refused)
                     : Checkpoint.damaged(file, refused);
+        }
+    }
+
+    /** The forks of a saved run, and where it has met corrected rules, which may be now. */
+    private static Lineage lineage(JsonObject json, Setup setup, Checkpoint saved) {
+        List<Subject.Change> corrections = new ArrayList<>();
+        if (json.has(CORRECTIONS))
+            corrections.addAll(List.of(RunResult.GSON.fromJson(json.get(CORRECTIONS), Subject.Change[].class)));
+        Migrations.correctedRules(json, List.of(setup)).ifPresent(rules -> {
+            corrections.add(new Subject.Change(saved.round(), "corrected rules"));
+            Notice.OLD_FILE.print(saved.file() + " goes on under today's rules. In its rounds so far, " + rules + ".");
+        });
+        return Saved.readForks(json.get(RunIdentity.FORKS), json, setup, saved.round(), READER)
+                .withCorrections(List.copyOf(corrections));
+    }
+
+    /** The privacy of earlier gradients follows from the clients' numbers of examples, so it needs the same data. */
+    private static Optional<ChangedInputs> otherData(JsonObject saved, Setup setup, Path file) {
+        if (RunInputs.areOf(saved, setup)) return Optional.empty();
+        boolean spent = DataIdentity.isOwn(setup.learning())
+                && setup.training().trainWith().stream().anyMatch(GradientPrivacy.class::isInstance);
+        return Optional.of(new ChangedInputs(file, true, "other data", spent ? "its epsilon depends on them" : null));
+    }
+
+    private static ChangedInputs otherCode(Path file, String how) {
+        return new ChangedInputs(file, false, how, null);
+    }
+
+    private static String byNumbers(String difference) {
+        return "code that gives other numbers: " + difference;
+    }
+
+    private static void freeze(Runner run, Checkpoint saved, ChangedInputs changed) {
+        try {
+            run.loop.restore(saved);
+            run.freeze(changed);
+        } catch (IllegalArgumentException unfit) {
+            run.loop.restoreToRead(saved);
+            run.freeze(Change.of(changed, ChangedInputs::obstacle).to("its saved state no longer fits"));
         }
     }
 
@@ -170,28 +219,6 @@ final class RunFile {
                 ? Saved.read(saved, file, stored -> withData.apply(DataFiles.onThisSystem(stored)), READER)
                 : withData.apply(Migrations.asTypedFor(saved, typed));
         if (typed != null) Saved.requireSame(saved, chosen, ExperimentText.of(chosen.unsaved()));
-        Setup setup = Migrations.accepted(saved, chosen);
-        for (String edited : OwnCode.edited(saved.get("chosen"), setup))
-            Notice.CHANGED_INPUT.print("The code of " + edited + ", or a variable that it reads, has changed since "
-                    + file + " was saved. Further rounds use it as it is now.");
-        JsonElement data = saved.get(RunInputs.CHECKSUM);
-        if (data != null && !data.getAsString().equals(setup.learning().checksum())) dataHaveChanged(setup, file);
-        Migrations.correctedRules(saved, List.of(setup))
-                .map(rules -> file + " goes on under today's rules. In its rounds so far, " + rules + ".")
-                .or(() -> Corrections.note(
-                        RunIdentity.revision(saved), file, "run the experiment instead of resuming it"))
-                .ifPresent(Notice.OLD_FILE::print);
-        return setup;
-    }
-
-    /** The privacy of earlier gradients follows from the clients' numbers of examples, so it needs the same data. */
-    private static void dataHaveChanged(Setup setup, Path file) {
-        require(
-                !DataIdentity.isOwn(setup.learning())
-                        || setup.training().trainWith().stream().noneMatch(GradientPrivacy.class::isInstance),
-                "resume(path) needs the data with which a private run was saved, since its epsilon depends on them, got"
-                        + " changed data for " + file + "; put the earlier data back, or run the experiment again");
-        Notice.CHANGED_INPUT.print("The data have changed since " + file
-                + " was saved. Its models may have been trained on examples that are now tested.");
+        return Migrations.accepted(saved, chosen);
     }
 }

@@ -1,45 +1,128 @@
 package grapevine.lab.migration;
 
+import static grapevine.lab.migration.RuleConcerns.compresses;
+import static grapevine.lab.migration.RuleConcerns.dropsUploads;
+import static grapevine.lab.migration.RuleConcerns.has;
+import static grapevine.lab.migration.RuleConcerns.hasOwnModel;
+import static grapevine.lab.migration.RuleConcerns.hasUnequalActivity;
+import static grapevine.lab.migration.RuleConcerns.is;
+import static grapevine.lab.migration.RuleConcerns.isLate;
+import static grapevine.lab.migration.RuleConcerns.isOwn;
+import static grapevine.lab.migration.RuleConcerns.isShipped;
+import static grapevine.lab.migration.RuleConcerns.mayPull;
+import static grapevine.lab.migration.RuleConcerns.names;
+import static grapevine.lab.migration.RuleConcerns.namesLayersOfOwnModel;
+import static grapevine.lab.migration.RuleConcerns.trainsWith;
+
 import com.google.gson.JsonObject;
 import grapevine.algorithms.AdomPlus;
 import grapevine.algorithms.Bristle;
 import grapevine.algorithms.D2;
 import grapevine.algorithms.Dadao;
+import grapevine.algorithms.Dimat;
 import grapevine.algorithms.Extra;
-import grapevine.algorithms.FedGela;
+import grapevine.algorithms.FedAmd;
+import grapevine.algorithms.FedAu;
+import grapevine.algorithms.FedFix;
 import grapevine.algorithms.FedProx;
+import grapevine.algorithms.FedSpeed;
 import grapevine.algorithms.FederatedActiveLearning;
+import grapevine.algorithms.GossipLangevin;
+import grapevine.algorithms.GossipSgd;
+import grapevine.algorithms.JustOneByte;
 import grapevine.algorithms.Kafal;
+import grapevine.algorithms.KlAdam;
+import grapevine.algorithms.Ocfl;
 import grapevine.algorithms.ParallelSgd;
 import grapevine.algorithms.PushSum;
 import grapevine.algorithms.QuasiGlobalMomentum;
 import grapevine.algorithms.RelaySum;
+import grapevine.algorithms.Scaffold;
+import grapevine.algorithms.Spes;
 import grapevine.algorithms.SybilWall;
+import grapevine.consensus.GeometricMedian;
+import grapevine.consensus.Krum;
 import grapevine.core.ClassWeighting;
 import grapevine.core.ClientAlgorithm;
+import grapevine.core.GradientPrivacy;
 import grapevine.core.LocalOptimizer;
 import grapevine.core.LocalParameters;
+import grapevine.data.KvasirSeg;
+import grapevine.data.Polyps;
 import grapevine.graph.SamplingProtocol;
+import grapevine.graph.ServerWeights;
 import grapevine.graph.files.DrawsOnline;
 import grapevine.lab.formats.Corrections;
-import grapevine.lab.setup.FromData;
 import grapevine.lab.setup.Setup;
+import grapevine.metrics.PersonalAccuracy;
 import grapevine.metrics.TrainingLoss;
+import grapevine.privacy.accounting.NoisyAggregation;
 import grapevine.schedules.Curriculum;
 import grapevine.simulation.clients.ClientRun;
 import grapevine.simulation.cost.Durations;
-import grapevine.simulation.cost.LinkSpeeds;
-import grapevine.simulation.plan.RunPlan;
+import grapevine.tasks.Experts;
 import grapevine.training.ClassWeights;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A rule of the simulator that a release has corrected. Nothing follows it any more: it only gives the note for a stored
- * experiment whose numbers it may have changed.
+ * A rule of the simulator that a release has corrected. Nothing follows it any more, and the results that it may have
+ * changed are not reused. Other rounding is no correction, and the checksum of the data notices other readers.
  */
 @SuppressWarnings("ImmutableEnumChecker") // the predicates have no state
 enum CorrectedRule {
+    FIRST_DEFENCES(
+            1,
+            "",
+            "a defence or an algorithm departed from its paper",
+            setup -> has(setup, Krum.class, GeometricMedian.class, Experts.class)
+                    || is(
+                            setup,
+                            SybilWall.class,
+                            Bristle.class,
+                            Spes.class,
+                            Ocfl.class,
+                            JustOneByte.class,
+                            Dimat.class,
+                            Kafal.class)
+                    || (setup.attack() != null && has(setup, PersonalAccuracy.class))),
+    SPOILT_GRADIENTS(
+            2,
+            "",
+            "a garbage collection could spoil a gradient",
+            setup -> hasOwnModel(setup)
+                    || setup.hasOwnLoss()
+                    || names(setup, "uNet|vae")
+                    || has(setup, Polyps.class, KvasirSeg.class)),
+    UNBOUNDED_STEPS(2, "", "the steps of KlAdam had no bound", setup -> is(setup, KlAdam.class)),
+    TIED_UNITS(2, "", "Dimat matched units with equal correlations differently", setup -> is(setup, Dimat.class)),
+    UNWEIGHTED_SERVER(
+            2,
+            "",
+            "a server with equal weights still weighted by the clients' sizes",
+            setup -> setup.mixing() instanceof ServerWeights weights
+                    && !weights.bySamples()
+                    && is(setup, Scaffold.class, FedSpeed.class, FedAmd.class, FedAu.class, FedFix.class)),
+    NETWORKS_BY_LOOKS(
+            3,
+            "",
+            "dropout drew other masks, and a lambda could be taken for a block that it resembled",
+            setup -> hasOwnModel(setup) || names(setup, "convNet|dropoutCnn")),
+    CRASHED_CLIENTS_COUNT(3, "", "crashed clients counted in the scores", setup -> !setup.availability()
+            .crash()
+            .isEmpty()),
+    SHARES_AS_MODELS(
+            3,
+            "",
+            "absent clients and late messages were handled alike for models and for shares",
+            setup -> !setup.availability().full() || isLate(setup)),
+    SERVER_IN_DEFENCE(
+            3, "", "a server's defence had another centre", setup -> setup.served() && setup.consensus() != null),
+    EQUAL_ACTIVITY(
+            3,
+            "",
+            "GossipLangevin took all clients to be equally active",
+            setup -> is(setup, GossipLangevin.class) && hasUnequalActivity(setup)),
     MESSAGES_WITHOUT_KINDS(
             3,
             "Channel.legacy",
@@ -55,6 +138,24 @@ enum CorrectedRule {
             "FedProx.legacy",
             "FedProx's pull bypassed the momentum",
             setup -> is(setup, FedProx.class) && trainsWith(setup, LocalOptimizer.class)),
+    ESTIMATED_COSTS(
+            4,
+            "",
+            "virtual time and relayed messages were not counted as they were computed and sent",
+            setup -> Durations.chosen(setup.timing(), setup.channel())
+                    || is(setup, RelaySum.class, SybilWall.class, FedAmd.class)),
+    SHARES_ROUNDED_UP(5, "", "a share of a count could be rounded up wrongly", RuleConcerns::hasInexactShare),
+    OTHER_DROPOUT_IN_LOSS(
+            5,
+            "",
+            "a loss of your own got other dropout masks than the task's",
+            setup -> setup.hasOwnLoss() && (hasOwnModel(setup) || names(setup, "convNet|dropoutCnn"))),
+    METRICS_BY_LENGTH(
+            5,
+            "",
+            "a metric of your own with as many numbers as clients was taken for one number per client",
+            setup -> !setup.availability().crash().isEmpty()
+                    && setup.observation().metric().stream().anyMatch(metric -> !isShipped(metric))),
     RELAYS_AS_ROWS(
             5,
             "trials",
@@ -73,12 +174,12 @@ enum CorrectedRule {
             5,
             "trials",
             "the messages of your own algorithm were judged by trial steps, and it got other random numbers",
-            CorrectedRule::isOwn),
+            RuleConcerns::isOwn),
     HALF_BYTES_AT_SERVER(
             6,
             "halfBytesAtServer",
             "uploads and downloads took half the time of their bytes",
-            CorrectedRule::hasOneBandwidthAtServer),
+            RuleConcerns::hasOneBandwidthAtServer),
     MODELS_AS_UPDATES(
             6,
             "modelsAsUpdates",
@@ -136,7 +237,7 @@ enum CorrectedRule {
             7,
             "pooledStatistics",
             "batch normalisation used the statistics of all clients' examples",
-            CorrectedRule::mayNormaliseBatches),
+            RuleConcerns::mayNormaliseBatches),
     POOLED_CLASS_COUNTS(
             7,
             "pooledClassCounts",
@@ -176,12 +277,33 @@ enum CorrectedRule {
                                                     || setup.timing().clocks() != null
                                                     || !setup.availability().full()))))
                     || (setup.served() && setup.availability().churn() > 0)
-                    || isOwn(setup)),
+                    || (isOwn(setup) && (setup.timed() || mayPull(setup)))),
+    NAMED_MESSAGES_APART(
+            7,
+            "",
+            "named messages and those to single neighbours met compression, delays and attacks in ways of their own",
+            setup -> (isOwn(setup) || is(setup, RelaySum.class, SybilWall.class))
+                    && (compresses(setup) || isLate(setup) || setup.attack() != null)),
+    DEFENCE_ON_UNSENT_MODELS(
+            7,
+            "",
+            "a server's defence was centred on a model that the server did not have",
+            setup -> setup.served()
+                    && setup.consensus() != null
+                    && (isOwn(setup) || trainsWith(setup, LocalParameters.class))),
+    MEAN_EPSILON(
+            7,
+            "",
+            "epsilon was the mean of the clients, and did not count all that a run had revealed",
+            setup -> trainsWith(setup, GradientPrivacy.class) || is(setup, NoisyAggregation.class)),
     ONE_FATE_PER_ROUND(
             7,
             "",
             "all messages of a round shared the faults of their link, and push-sum knew the counters of dropped shares",
-            setup -> !setup.channel().reliable()),
+            setup -> !setup.channel().reliable()
+                    && !(is(setup, GossipSgd.class)
+                            && !setup.served()
+                            && setup.channel().drop(0).reliable())),
     ATTACKS_ON_WHAT_IS_SENT(
             7,
             "",
@@ -211,7 +333,9 @@ enum CorrectedRule {
             "the noise of a private run followed from its seed, so others could recompute it",
             Setup::hasSecretNoise);
 
-    private final int correctedIn;
+    /** The first revision without the rule. */
+    final int correctedIn;
+
     private final String oldSwitch;
 
     /** What happened under the rule, as a clause. */
@@ -223,7 +347,7 @@ enum CorrectedRule {
     /**
      * A rule, and how to recognise the files that followed it.
      *
-     * @param correctedIn the first revision without the rule, which is at most {@link Corrections#RULES}
+     * @param correctedIn at most {@link Corrections#REVISION}
      * @param oldSwitch by which later releases up to 0.8.0 kept it
      */
     CorrectedRule(int correctedIn, String oldSwitch, String effect, Predicate<Setup> concerns) {
@@ -233,56 +357,17 @@ enum CorrectedRule {
         this.concerns = concerns;
     }
 
+    /** The last revision that had a rule which an upgraded file has kept by a switch; that of the file if it has none. */
+    static int revisionOfSwitches(JsonObject file) {
+        return Stream.of(values())
+                .filter(rule -> OldSwitches.had(file, rule.oldSwitch))
+                .mapToInt(rule -> rule.correctedIn - 1)
+                .reduce(Migrations.revision(file), Math::min);
+    }
+
     /** Whether the experiments of an upgraded file followed this rule. */
     boolean heldIn(JsonObject file) {
         if (this == RELAYS_AS_ROWS && Migrations.revision(file) >= 4) return false; // 0.6.0 only read them so
         return Migrations.writer(file) < correctedIn || OldSwitches.had(file, oldSwitch);
-    }
-
-    private static boolean is(Setup setup, Class<?>... algorithms) {
-        return Stream.of(algorithms).anyMatch(type -> type.isInstance(setup.algorithm()));
-    }
-
-    private static boolean isOwn(Setup setup) {
-        return !RunPlan.isShipped(setup.algorithm());
-    }
-
-    private static boolean trainsWith(Setup setup, Class<?> option) {
-        return setup.training().trainWith().stream().anyMatch(option::isInstance);
-    }
-
-    private static boolean compresses(Setup setup) {
-        return setup.channel().compress() != null;
-    }
-
-    private static boolean isLate(Setup setup) {
-        return setup.lateness() != null || setup.channel().reorder() > 0;
-    }
-
-    private static boolean dropsUploads(Setup setup) {
-        return setup.served() && setup.channel().drop() > 0;
-    }
-
-    private static boolean hasOneBandwidthAtServer(Setup setup) {
-        LinkSpeeds speeds = new LinkSpeeds(setup.channel());
-        return setup.served()
-                && speeds.limited()
-                && !speeds.separate()
-                && !(setup.graphs() instanceof SamplingProtocol);
-    }
-
-    private static boolean mayNormaliseBatches(Setup setup) {
-        return setup.learning() instanceof FromData data
-                && (data.model() instanceof FromData.Named
-                        ? data.modelName().contains("BatchNorm")
-                        : data.model() != null);
-    }
-
-    private static boolean namesLayersOfOwnModel(Setup setup) {
-        return setup.learning() instanceof FromData data
-                && data.model() instanceof FromData.Own
-                && (isOwn(setup)
-                        || is(setup, Bristle.class, FedGela.class, Kafal.class)
-                        || trainsWith(setup, LocalParameters.class));
     }
 }

@@ -15,7 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Upgrades the stored settings of any release to today's, and says which of their rules have been corrected since. */
@@ -32,11 +32,18 @@ public final class Migrations {
             "grapevine.channel.DeprecatedTimes$LogNormal", "grapevine.channel.LogNormalTime",
             "grapevine.channel.DeprecatedTimes$Stragglers", "grapevine.channel.Stragglers");
 
+    private static final int SOURCE_HASHES = 6, FUNCTIONS_ALONE = 7; // the first revisions with them
+
     private Migrations() {}
 
     /** Reads a saved run of any release, with today's form of its settings. */
     public static Checkpoint read(Path file) throws IOException {
-        Checkpoint run = Checkpoint.read(file);
+        return upgraded(Checkpoint.read(file));
+    }
+
+    /** A saved run of any release, with today's form of its settings. */
+    public static Checkpoint upgraded(Checkpoint run) {
+        Path file = run.file();
         if (!(run.experiment() instanceof JsonObject stored)) throw Checkpoint.damaged(file, null);
         try {
             JsonObject experiment = Format3.isFormat3(stored) ? Format3.migrate(stored, file) : stored;
@@ -99,11 +106,44 @@ public final class Migrations {
 
     /** The corrected rules under which these experiments of an upgraded file were computed, in words; empty if none. */
     public static Optional<String> correctedRules(JsonObject file, List<Setup> experiments) {
-        String rules = Arrays.stream(CorrectedRule.values())
-                .filter(rule -> rule.heldIn(file) && experiments.stream().anyMatch(rule.concerns))
+        return effects(rule -> rule.heldIn(file) && experiments.stream().anyMatch(rule.concerns));
+    }
+
+    /**
+     * The corrected rules that a result of this revision has followed, in words; empty if the result still holds.
+     *
+     * @param setup null for a computation that is no experiment, and so may use any rule
+     */
+    public static Optional<String> correctedSince(int revision, Setup setup) {
+        if (setup == null)
+            return Optional.of("some rules were not yet corrected").filter(any -> revision < Corrections.REVISION);
+        return effects(rule -> rule.correctedIn > revision && rule.concerns.test(setup));
+    }
+
+    private static Optional<String> effects(Predicate<CorrectedRule> chosen) {
+        return Arrays.stream(CorrectedRule.values())
+                .filter(chosen)
                 .map(rule -> rule.effect)
-                .collect(Collectors.joining("; "));
-        return Optional.of(rules).filter(some -> !some.isEmpty());
+                .reduce((one, other) -> one + "; " + other);
+    }
+
+    /** The version of the rules that these experiments use: the first revision that had all of them as they are today. */
+    public static int rulesVersion(List<Setup> experiments) {
+        return Arrays.stream(CorrectedRule.values())
+                .filter(rule -> experiments.stream().anyMatch(rule.concerns))
+                .mapToInt(rule -> rule.correctedIn)
+                .max()
+                .orElse(0);
+    }
+
+    /** Whether the hashes that a file has of a user's code depend on the version of Java. */
+    public static boolean hashesBytecode(JsonObject file) {
+        return writer(file) < SOURCE_HASHES;
+    }
+
+    /** Whether the hash that a saved run has of a lambda also covers the rest of the statement around it. */
+    public static boolean hashesWholeStatements(JsonObject run) {
+        return writer(run) < FUNCTIONS_ALONE;
     }
 
     /** Whether a corrected rule makes today's measurements of the same models differ from those of an upgraded run. */

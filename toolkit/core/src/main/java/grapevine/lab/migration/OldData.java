@@ -63,9 +63,6 @@ public final class OldData {
                 .filter(reader -> reader.learning().hasChecksum(checksum))
                 .findFirst()
                 .orElse(setup);
-        if (!found.equals(setup))
-            Notice.OLD_FILE.print(
-                    "The data are read as they were when this was saved. A new experiment would read them differently.");
         return withAnyOutputs(found);
     }
 

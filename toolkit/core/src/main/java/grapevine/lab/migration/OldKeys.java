@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  * Finds the runs that earlier releases stored under other names than today's. A store asks it when it lacks a key.
  *
  * <ul>
+ *   <li>0.8.0 identified a lambda by its whole statement.
  *   <li>Up to 0.7.0, the settings in a key listed the neighbours of a server's clients.
  *   <li>0.7.0 identified a user's code by what the compiler had made of it.
  *   <li>Up to 0.6.0, a key {@linkplain OldRunName covered less}, and an answer was named after the bytes of its job.
@@ -34,7 +35,7 @@ import java.util.stream.Stream;
  * </ul>
  */
 public final class OldKeys {
-    private final Set<String> names;
+    private final Set<String> all, names; // the latter lack the mark
     private final UnaryOperator<String> calls;
     private Set<Integer> servers; // the sizes of the graphs with a server that the calls name; null: not yet read
 
@@ -56,6 +57,7 @@ public final class OldKeys {
      * @param calls gives a text with the call of the run that has a name; null if the store does not have the calls
      */
     public OldKeys(Set<String> stored, UnaryOperator<String> calls) {
+        all = Set.copyOf(stored);
         // The name of a trial is a text, with any character in the place of the mark.
         names = stored.stream()
                 .filter(name -> name.contains(" ") || !CompactMark.isOn(name))
@@ -65,8 +67,12 @@ public final class OldKeys {
 
     /** The name under which an earlier release stored the run of a key. */
     public Optional<Found> find(StoredKey key) {
-        if (key.name() == null || !mayHold(key.inputs().setup())) return Optional.empty();
+        if (key.name() == null || all.isEmpty()) return Optional.empty();
         KeyInputs inputs = key.inputs();
+        Optional<String> ofStatements =
+                statementHash(inputs.code()).map(key::nameWith).filter(all::contains);
+        if (ofStatements.isPresent() || !mayHold(inputs.setup()))
+            return ofStatements.map(name -> new Found(name, true, false));
         return stored(key, Optional.of(withLists(inputs)))
                 .map(name -> new Found(name, true, false))
                 .or(() -> stored(key, compiledHash(inputs.code()).map(hash -> withLists(inputs, hash)))
@@ -83,7 +89,7 @@ public final class OldKeys {
      */
     public Optional<Found> findAnswer(
             StoredKey key, Function<BiConsumer<Object, Map<String, Object>>, PackedJob> pack) {
-        if (names.isEmpty()) return Optional.empty();
+        if (names.isEmpty()) return find(key);
         return find(key).or(() -> Stream.of(false, true)
                 .map(windows -> pack.apply((value, parts) -> asSentEarlier(value, parts, windows)))
                 .flatMap(job -> Stream.of(job.bytes(), job.parcel()))
@@ -136,8 +142,22 @@ public final class OldKeys {
         return key.name() != null && !OldRunName.of(key.inputs(), false).equals(Optional.of(withLists(key.inputs())));
     }
 
+    /** The hash that release 0.8.0 gave a user's code; empty if there is no code, or no hash. */
+    private static Optional<String> statementHash(UserCode code) {
+        return Optional.ofNullable(code.fingerprint(CodeHash.Basis.STATEMENTS).hash())
+                .filter(hash -> !hash.isEmpty());
+    }
+
+    /** Whether a release has stored this hash for the code as it is now. */
+    public static boolean isHashOf(UserCode code, String hash) {
+        return statementHash(code)
+                .filter(hash::equals)
+                .or(() -> compiledHash(code).filter(hash::equals))
+                .isPresent();
+    }
+
     /** The hash that release 0.7.0 gave a user's code; empty if there is no code, or no hash. */
-    public static Optional<String> compiledHash(UserCode code) {
+    private static Optional<String> compiledHash(UserCode code) {
         return Optional.ofNullable(code.fingerprint(CodeHash.Basis.BYTECODE).hash())
                 .filter(hash -> !hash.isEmpty());
     }

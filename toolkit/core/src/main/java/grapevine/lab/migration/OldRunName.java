@@ -1,13 +1,12 @@
 package grapevine.lab.migration;
 
+import static grapevine.lab.migration.RuleConcerns.within;
+
 import com.google.gson.JsonPrimitive;
-import grapevine.base.Records;
 import grapevine.base.files.StoredPaths;
-import grapevine.graph.Topology;
 import grapevine.lab.code.CodeHash;
 import grapevine.lab.code.Text;
 import grapevine.lab.keys.KeyInputs;
-import grapevine.lab.setup.Given;
 import grapevine.lab.setup.Setup;
 import java.nio.file.Path;
 import java.util.List;
@@ -76,15 +75,5 @@ final class OldRunName {
 
     private static String quoted(String text) {
         return new JsonPrimitive(text).toString();
-    }
-
-    /** A setting and all its parts. */
-    private static Stream<Object> within(Object value) {
-        if (value instanceof Optional<?> perhaps) return perhaps.stream().flatMap(OldRunName::within);
-        if (value instanceof List<?> list) return list.stream().flatMap(OldRunName::within);
-        if (!(value instanceof Record made) || made instanceof Given || made instanceof Topology)
-            return Stream.ofNullable(value);
-        return Stream.concat(
-                Stream.of(made), Records.components(made).values().stream().flatMap(OldRunName::within));
     }
 }

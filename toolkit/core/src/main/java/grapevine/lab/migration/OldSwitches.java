@@ -76,7 +76,7 @@ final class OldSwitches {
         file.add(REMOVED, removed);
         if (!any) return;
         file.addProperty(Corrections.WRITER, Migrations.writer(file));
-        file.addProperty("revision", Math.min(Migrations.revision(file), BEFORE_0_8));
+        file.addProperty("revision", Math.min(CorrectedRule.revisionOfSwitches(file), BEFORE_0_8));
     }
 
     /** @param last whether these settings hold after the last fork */

@@ -2,14 +2,23 @@ package grapevine.lab.papers;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.Change;
+import grapevine.base.Notice;
 import grapevine.base.Quoted;
 import grapevine.base.files.UserCache;
 import grapevine.base.files.WholeFile;
+import grapevine.base.files.WritablePlace;
 import grapevine.charts.Scorecard;
-import grapevine.lab.code.Text;
+import grapevine.checkpoint.parts.KeptCopies;
+import grapevine.data.Source;
+import grapevine.lab.code.CodeHash;
+import grapevine.lab.code.CodeHash.Fingerprint;
+import grapevine.lab.formats.Corrections;
+import grapevine.lab.keys.StoredKey;
 import grapevine.lab.report.FigureFolder;
 import grapevine.lab.report.RunPlan;
 import grapevine.lab.setup.Arguments;
+import grapevine.lab.setup.DataFiles;
 import grapevine.lab.store.PublishedRuns;
 import grapevine.lab.store.ReuseCheck;
 import grapevine.lab.store.SavedNumbers;
@@ -27,7 +36,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -41,6 +53,7 @@ public final class ResultFolder {
 
     private static final String SWEEP = ".runs.csv";
 
+    private static final String NUMBERS = "numbers(name, compute)";
     private static final String SEEDS = "GRAPEVINE_SEEDS";
 
     private static final int HASH = 12; // hexadecimal digits
@@ -118,6 +131,7 @@ public final class ResultFolder {
         int read = trials.done();
         if (Verification.current().isPresent()) return savedOnly(name, trials);
         if (read < trials.size() && cache != null) {
+            WritablePlace.require("Reproduction", file);
             RunPlaces saving = places.with(RunPlaces::file).to(created(cache).resolve(name + ".json"));
             trials = new SweepTrials(planned.with(SweepPlan::places).to(saving), check);
         }
@@ -128,8 +142,8 @@ public final class ResultFolder {
                 .filter(entry -> entry.key() == null)
                 .count();
         if (cache != null && trials.succeeded() && (trials.done() - unsavable > read || !Files.exists(file))) {
-            created(folder);
             PublishedRuns.addTo(
+                    "Reproduction",
                     file,
                     trials.entries(true).stream()
                             .filter(entry -> entry.key() != null)
@@ -160,36 +174,59 @@ public final class ResultFolder {
                 + "; its file is missing, or its settings or code have changed. Run the notebook to compute them";
     }
 
-    public double[][] numbers(String name, Supplier<double[][]> compute) {
-        Path file = file(name, ".json");
+    /** The numbers that the folder has for this code and these settings; if it has none, they are computed and added. */
+    public double[][] numbers(String name, List<?> settings, Supplier<double[][]> compute) {
+        file(name, "");
+        Arguments.required("numbers", settings);
         Arguments.required("numbers", compute);
+        Fingerprint key = key(settings, compute);
+        Path file = key.hash() == null ? null : file(name, "-" + key.hash() + ".json");
         try {
-            if (Files.exists(file)) {
+            Optional<double[][]> saved =
+                    file != null && Files.exists(file) ? SavedNumbers.read(file) : Optional.empty();
+            if (saved.isPresent()) {
                 Verification.current()
                         .ifPresent(it -> it.skip("they come from numbers(name, compute), and are no runs"));
-                return SavedNumbers.read(file);
+                return saved.get();
             }
-            require(Verification.current().isEmpty(), unsaved(name));
+            require(file == null || Verification.current().isEmpty(), unsaved(name));
             if (plan != null) {
                 plan.add(name, 0, 0, "numbers that come from no sweep");
                 throw new CancellationException("an estimate computes no numbers");
             }
+            if (file != null) WritablePlace.require(NUMBERS, file);
             double[][] numbers = compute.get();
-            require(SavedNumbers.complete(numbers), "numbers(name, compute) needs rows of numbers, got null");
+            require(SavedNumbers.complete(numbers), NUMBERS + " needs rows of numbers, got null");
             if (Thread.currentThread().isInterrupted()) return numbers; // they may be those of half a run
-            created(folder);
-            WholeFile.write(file, beside -> Files.writeString(beside, SavedNumbers.text(numbers)));
+            String obstacle =
+                    file == null ? key.obstacle() : key.equals(key(settings, compute)) ? null : StoredKey.CHANGES_STATE;
+            if (obstacle == null) save(numbers, file);
+            else if (cache != null)
+                Notice.NOT_SAVED.print(NUMBERS + " does not save " + name + ", since " + obstacle + ".");
             return numbers;
         } catch (IOException e) {
             throw new UncheckedIOException(
-                    "numbers(name, compute) needs a file that can be read and written, got " + file + ": " + e, e);
+                    NUMBERS + " needs a file that can be read and written, got " + file + ": " + e, e);
         }
     }
 
-    public double[][] numbers(String name, List<?> settings, Supplier<double[][]> compute) {
-        file(name, "");
-        String hash = DigestUtils.sha256Hex(Text.of(Arguments.required("numbers", settings)));
-        return numbers(name + "-" + hash.substring(0, HASH), compute);
+    /** The code may run any experiment, so every corrected rule counts. Of the data, only the user's are loaded. */
+    private static Fingerprint key(List<?> settings, Supplier<double[][]> compute) {
+        Set<Source> sources = new HashSet<>();
+        Fingerprint code = CodeHash.ofComputation(compute, settings, sources::add);
+        if (code.hash() == null) return code;
+        List<String> data = sources.stream()
+                .filter(DataFiles::present)
+                .map(source -> source.load().checksum())
+                .sorted()
+                .toList();
+        String hash = DigestUtils.sha256Hex(code.hash() + data + Corrections.REVISION);
+        return Change.of(code, Fingerprint::hash).to(hash.substring(0, HASH));
+    }
+
+    private static void save(double[][] numbers, Path file) throws IOException {
+        if (Files.exists(file)) Notice.KEPT_COPY.print(new KeptCopies(file).keepUnknown());
+        WholeFile.write(file, beside -> Files.writeString(beside, SavedNumbers.text(numbers)));
     }
 
     private Path file(String name, String ending) {

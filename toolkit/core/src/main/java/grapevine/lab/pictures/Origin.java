@@ -43,6 +43,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -142,7 +143,7 @@ public record Origin(
             String text = null, refused = null;
             JsonObject today = new JsonObject();
             today.addProperty("revision", Corrections.REVISION);
-            today.addProperty(Corrections.WRITER, Corrections.RULES);
+            today.addProperty(Corrections.WRITER, Corrections.REVISION);
             Gson gson = gson(
                     today,
                     repeat,
@@ -158,7 +159,7 @@ public record Origin(
                     null,
                     null,
                     Platform.CURRENT,
-                    Corrections.RULES,
+                    Corrections.REVISION,
                     null);
             Origin described = bare.with(Origin::call)
                     .to(call(runs, sweep))
@@ -289,7 +290,7 @@ public record Origin(
     }
 
     /**
-     * Reads how a picture was made, and prints what is different here.
+     * Reads how a picture was made, and says if a rule of its runs has been corrected since.
      *
      * @param call that is to repeat them
      */
@@ -308,8 +309,12 @@ public record Origin(
                 Origin origin =
                         gson(stored, call, find, OwnCode.NOTEBOOK, edited::add).fromJson(stored, Origin.class);
                 origin.requireSame(call, picture);
-                origin.requireSameCode(call, edited);
-                origin.printDifferences(stored);
+                origin.requireSameCode(call, edited, stored);
+                Migrations.correctedRules(
+                                stored,
+                                origin.runs.stream().flatMap(Origin::setups).toList())
+                        .map(rules -> "The picture is repeated under today's rules. When it was made, " + rules + ".")
+                        .ifPresent(Notice.OLD_FILE::print);
                 return origin;
             });
         } catch (UncheckedIOException missing) {
@@ -372,37 +377,20 @@ public record Origin(
                     ? DataIdentity.of(setup)
                     : setup.learning().checksum();
             require(
-                    data.equals(run.data()) || !DataFiles.namesFiles(setup),
+                    data.equals(run.data()) || !DataFiles.namesFiles(setup), // others may round differently
                     from + " needs data with the checksum " + Quoted.of(run.data()) + ", got " + data + " of "
                             + run.call());
-            if (!data.equals(run.data())) // drawing and decoding images may round differently on another machine
-            Notice.CHANGED_INPUT.print("The picture was made with data of the checksum " + Quoted.of(run.data())
-                    + "; here it is " + data + ".");
         }
     }
 
-    /** A picture may hold a hash of compiled code, which depends on the version of Java, so with another this only warns. */
-    private void requireSameCode(String from, Set<String> edited) {
-        if (edited.isEmpty()) return;
-        String names = String.join(", ", edited);
+    /** An older picture may hold a hash of compiled code, which depends on the version of Java; then its numbers decide. */
+    private void requireSameCode(String from, Set<String> edited, JsonObject picture) {
+        boolean otherJava = !versions(runs).get("Java").equals(versions.get("Java"));
         require(
-                !versions(runs).get("Java").equals(versions.get("Java")),
-                from + " needs the code of " + names + " that made the picture, got other code or other values of the"
+                edited.isEmpty() || (otherJava && Migrations.hashesBytecode(picture)),
+                from + " needs the code of " + String.join(", ", edited)
+                        + " that made the picture, got other code or other values of the"
                         + " variables that it reads; run its cells as they were");
-        Notice.CHANGED_INPUT.print(
-                "The code of " + names + " is not the picture's, or this version of Java compiles it otherwise.");
-    }
-
-    private void printDifferences(JsonObject picture) {
-        versions(runs).forEach((name, here) -> {
-            if (!here.equals(versions.get(name)))
-                Notice.OLD_FILE.print("The picture was made with " + name + " " + Quoted.of(versions.get(name))
-                        + "; this is " + name + " " + here + ".");
-        });
-        Migrations.correctedRules(picture, runs.stream().flatMap(Origin::setups).toList())
-                .map(rules -> "The picture is repeated under today's rules. When it was made, " + rules + ".")
-                .or(() -> Corrections.note(revision, "The picture", "let this call finish, and save its chart"))
-                .ifPresent(Notice.OLD_FILE::print);
     }
 
     /** Prints how near the repeated runs came to the picture's final numbers, unless they were interrupted. */
@@ -411,12 +399,8 @@ public record Origin(
         for (int k = 0; k < repeated.size(); k++)
             if (repeated.get(k).rounds() < runs.get(k).rounds()) return;
         FinalNumbers numbers = finalNumbers(repeated);
-        FinalNumbers.Match match = numbers.match();
-        Notice out = match == FinalNumbers.Match.DIFFERENT ? Notice.OTHER_NUMBERS : Notice.REPEATED;
-        out.print(numbers.verdict());
-        if (match == FinalNumbers.Match.UP_TO_ROUNDING) out.print(platforms());
-        else if (match == FinalNumbers.Match.DIFFERENT && !Platform.CURRENT.equals(platform))
-            out.print(platforms() + " Systems round differently, and a long or unstable run can amplify that.");
+        if (numbers.match() != FinalNumbers.Match.DIFFERENT) Notice.REPEATED.print(numbers.verdict());
+        else Notice.OTHER_NUMBERS.print(numbers.verdict() + otherMachine(repeated));
     }
 
     /** The picture's final numbers beside those of the repeated runs. */
@@ -430,11 +414,20 @@ public record Origin(
         return numbers;
     }
 
-    private String platforms() {
-        if (Platform.CURRENT.equals(platform)) return "Both were computed on " + platform + ".";
-        return (platform == null
-                        ? "The picture does not name its system"
-                        : "The picture was made on " + Quoted.of(platform))
-                + "; this is " + Platform.CURRENT + ".";
+    /** A line with what else may explain other numbers; empty if nothing does. */
+    private String otherMachine(List<Part> repeated) {
+        List<String> others = new ArrayList<>();
+        versions(runs).forEach((name, here) -> {
+            if (!here.equals(versions.get(name)))
+                others.add(name + " " + Quoted.of(versions.get(name)) + " instead of " + here);
+        });
+        if (platform != null && !Platform.CURRENT.equals(platform))
+            others.add(Quoted.of(platform) + " instead of " + Platform.CURRENT);
+        String then = runs.getFirst().data(), now = repeated.getFirst().data();
+        if (!DataIdentity.isKeyed(then) && !then.equals(now))
+            others.add("data of the checksum " + Quoted.of(then) + " instead of " + now);
+        return others.isEmpty()
+                ? ""
+                : System.lineSeparator() + "The picture was made with " + String.join(", and with ", others) + ".";
     }
 }

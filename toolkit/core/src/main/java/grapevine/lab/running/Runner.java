@@ -84,6 +84,7 @@ public final class Runner implements AutoCloseable {
     private WarningLog optionWarnings; // null: nobody is told
     private final Set<AlgorithmUsage> examined = new HashSet<>(); // for those
     private Map<String, String> code;
+    private ChangedInputs changedInputs; // null: none
     private Simulation<?> repeated; // a copy that has logged the last round; null: none
 
     /**
@@ -114,7 +115,7 @@ public final class Runner implements AutoCloseable {
                 ? Optional.of(from.source().forSeed(setup.seed()).load())
                 : Optional.empty();
         inputs = new RunInputs(setup, dataset);
-        checkpointer = new Checkpointer(setup, loop, data, this::copy);
+        checkpointer = new Checkpointer(setup, lineage, loop, data, this::copy);
         if (setup.checkpointEvery() == null) return;
         try {
             loop.requireSavable(Saving.CALL);
@@ -142,8 +143,15 @@ public final class Runner implements AutoCloseable {
         }
     }
 
+    /** Refuses all that would compute with other data or code than the run's past. */
+    public void freeze(ChangedInputs changed) {
+        changedInputs = changed;
+        loop.freeze(changed::refusal);
+    }
+
     /** A copy at the best measurement. */
     public Runner best() {
+        loop.requireUnfrozen("best()");
         Runner best = continuing(stopping.best(), setup.unsaved(), lineage, false, Notice.OPTION_EFFECT::print);
         best.revision = revision;
         return best;
@@ -160,8 +168,10 @@ public final class Runner implements AutoCloseable {
         ForkRules.check(setup, next);
 
         Setup before = setup.unsaved(), after = next.unsaved();
-        boolean changed = !before.equals(after);
-        Runner fork = continuing(loop, next, changed ? lineage.then(recorded.apply(after)) : lineage, changed, notes);
+        if (changedInputs != null && changedInputs.obstacle() != null) loop.requireUnfrozen("fork(change)");
+        boolean changed = changedInputs != null || !before.equals(after);
+        Runner fork =
+                continuing(loop, next, changed ? lineage.then(marked(recorded.apply(after))) : lineage, changed, notes);
         fork.marks = marks;
         fork.revision = revision;
         WarningLog log = new WarningLog(warnings, notes).after(optionWarnings());
@@ -173,6 +183,12 @@ public final class Runner implements AutoCloseable {
             warnings.accept(Text.of(schedule) + " gives the learning rate 0 in round " + loop.round()
                     + ", since it counts from the start of the first run.");
         return fork;
+    }
+
+    private Lineage.Fork marked(Lineage.Fork fork) {
+        if (changedInputs == null) return fork;
+        return Change.of(fork, Lineage.Fork::label)
+                .to(changedInputs.label() + (fork.label().isEmpty() ? "" : ", " + fork.label()));
     }
 
     /** A new run that goes on from a simulation, and says what it cannot carry over. */
@@ -196,6 +212,7 @@ public final class Runner implements AutoCloseable {
 
     /** Call it before further rounds. */
     public void goingOn() {
+        loop.requireUnfrozen("a further round");
         dropRepeated();
         if (!code.isEmpty()) code = OwnCode.hashes(setup);
     }
@@ -305,6 +322,7 @@ public final class Runner implements AutoCloseable {
     }
 
     public Replay replay() {
+        loop.requireUnfrozen("repeating the run");
         return new Replay(setup, lineage, loop, data);
     }
 

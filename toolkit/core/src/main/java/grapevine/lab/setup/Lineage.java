@@ -15,6 +15,7 @@ import grapevine.simulation.NetworkSettings;
 import grapevine.simulation.Plan;
 import grapevine.simulation.Simulation;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -25,10 +26,11 @@ import java.util.stream.Stream;
  * The forks that led to a run, the oldest first. Saved runs and pictures hold them as JSON.
  *
  * @param noise names the secret noise of the rounds after them; null: all follows from the seed
+ * @param corrections where the run went on under corrected rules; only saved runs hold them
  */
 @Persistent(value = "saved runs and pictures", name = "grapevine.Lineage")
-public record Lineage(List<Fork> forks, @Added String noise) {
-    public static final Lineage NONE = new Lineage(List.of(), null);
+public record Lineage(List<Fork> forks, @Added String noise, @Added("[]") List<Subject.Change> corrections) {
+    public static final Lineage NONE = new Lineage(List.of(), null, List.of());
 
     /**
      * A change of the experiment.
@@ -49,14 +51,18 @@ public record Lineage(List<Fork> forks, @Added String noise) {
             @Added String noise) {}
 
     public Lineage withNoise(String name) {
-        return new Lineage(forks, name);
+        return new Lineage(forks, name, corrections);
+    }
+
+    public Lineage withCorrections(List<Subject.Change> all) {
+        return new Lineage(forks, noise, all);
     }
 
     /** The lineage of the rounds after so many of these forks. */
     public Lineage after(int count) {
         return count == forks.size()
                 ? this
-                : new Lineage(forks.subList(0, count), forks.get(count).noise());
+                : new Lineage(forks.subList(0, count), forks.get(count).noise(), corrections);
     }
 
     public boolean isEmpty() {
@@ -70,7 +76,7 @@ public record Lineage(List<Fork> forks, @Added String noise) {
 
     /** These forks and one more. */
     public Lineage then(Fork fork) {
-        return new Lineage(Stream.concat(forks.stream(), Stream.of(fork)).toList(), null);
+        return new Lineage(Stream.concat(forks.stream(), Stream.of(fork)).toList(), null, corrections);
     }
 
     /** The settings with the data as the run has prepared them before its first fork. */
@@ -90,7 +96,7 @@ public record Lineage(List<Fork> forks, @Added String noise) {
      */
     public Simulation<?> start(Setup setup, float[] initialModel, boolean rounds) {
         Plan plan = noise == null ? prepared(setup).plan() : prepared(setup).plan(setup.streams(noise));
-        if (!isEmpty())
+        if (!changes().isEmpty())
             plan = Change.of(plan, Plan::subject)
                     .to(Change.of(plan.subject(), Subject::changes).to(changes()));
         Simulation<?> loop = rounds ? Simulation.forRounds(plan, initialModel) : Simulation.of(plan, initialModel);
@@ -133,9 +139,11 @@ public record Lineage(List<Fork> forks, @Added String noise) {
 
     /** The changes that charts mark. */
     public List<Subject.Change> changes() {
-        return forks.stream()
+        Stream<Subject.Change> chosen = forks.stream()
                 .filter(fork -> !fork.label().isEmpty())
-                .map(fork -> new Subject.Change(fork.round(), fork.label()))
+                .map(fork -> new Subject.Change(fork.round(), fork.label()));
+        return Stream.concat(corrections.stream(), chosen)
+                .sorted(Comparator.comparingInt(Subject.Change::round))
                 .toList();
     }
 
@@ -212,7 +220,7 @@ public record Lineage(List<Fork> forks, @Added String noise) {
                     () -> before,
                     fork.has("noise") ? fork.get("noise").getAsString() : null));
         }
-        return new Lineage(List.copyOf(forks), null);
+        return new Lineage(List.copyOf(forks), null, List.of());
     }
 
     private static Supplier<Setup> once(Supplier<Setup> read) {

@@ -3,6 +3,7 @@ package grapevine.lab.store;
 import grapevine.base.Change;
 import grapevine.base.Notice;
 import grapevine.base.files.HeldFiles;
+import grapevine.checkpoint.Checkpoint;
 import grapevine.checkpoint.CheckpointWriter;
 import grapevine.checkpoint.parts.KeptCopies;
 import grapevine.data.io.FileLocks;
@@ -12,15 +13,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
- * The file of {@code checkpointEvery} and its kept copies, as one run sees them. It replaces only that run's own past.
+ * The file of {@code checkpointEvery} and its kept copies, as one run sees them. It replaces only that run's own past,
+ * and deletes no other run.
  * Processes that share the file take turns by its lock.
  */
 final class CheckpointStore {
@@ -29,15 +30,16 @@ final class CheckpointStore {
     private final Path file;
     private final KeptCopies copies;
     private final Map<String, Optional<CheckpointSummary>> summaries = new HashMap<>(); // by stamp
-    private final Set<RunIdentity> told = new HashSet<>(); // the other runs that a note has named
+    private final UnaryOperator<RunIdentity> seen;
     private List<CheckpointSummary> kept; // the newest first; it holds while nobody else writes the file. null: unread
-    private String own = ""; // the stamp of the file that this run wrote or went on from
-    private boolean keepOwn, toldObstacle;
-    private Path superseded; // null: none
-    private CheckpointSummary repeated, stopped; // why the run in the file is not used; null: not for this reason
+    private String own = ""; // the contents of the file that this run wrote or went on from
+    private boolean keepOwn;
+    private String superseded = ""; // the contents of a copy that the next checkpoint replaces
 
-    CheckpointStore(Path file) {
+    /** The store of a run that sees the identity of each checkpoint through this function. */
+    CheckpointStore(Path file, UnaryOperator<RunIdentity> seen) {
         this.file = file;
+        this.seen = seen;
         copies = new KeptCopies(file);
     }
 
@@ -49,28 +51,18 @@ final class CheckpointStore {
 
     /** The file, as it is now, holds this run. */
     void adopt() throws IOException {
-        own = stamp(file);
+        own = contents(file);
         keepOwn = false;
+    }
+
+    /** This run goes on from a copy, which is deleted once the file holds the run. */
+    void takeBack(Path copy) throws IOException {
+        superseded = contents(copy);
     }
 
     /** Keeps a copy of this run's last checkpoint if it is ever replaced. */
     void keepOwn() {
         keepOwn = true;
-    }
-
-    /** The call repeats the rounds of this checkpoint, since checking it would take as long. */
-    void repeats(CheckpointSummary saved) {
-        if (saved.file().equals(file)) repeated = saved;
-    }
-
-    /** The rule of the call stops before this checkpoint, or may do so in a round that it has not measured. */
-    void stopsBefore(CheckpointSummary saved) {
-        if (saved.file().equals(file)) stopped = saved;
-    }
-
-    /** This run goes on from a copy, which is deleted once the file holds the run. */
-    void takeBack(Path copy) {
-        superseded = copy;
     }
 
     /** The checkpoints that this run may not have seen. */
@@ -83,7 +75,7 @@ final class CheckpointStore {
     }
 
     private boolean isOwn() throws IOException {
-        return exists() && stamp(file).equals(own);
+        return exists() && contents(file).equals(own);
     }
 
     /** From now on, a checkpoint counts as damaged. */
@@ -108,66 +100,50 @@ final class CheckpointStore {
      * Replaces the file by a run. What it held is kept, unless that is an earlier state of the run.
      *
      * @param call begins the errors of writing
-     * @param obstacle why the run's code cannot be identified; null if it can
      */
-    void replace(String call, CheckpointWriter run, RunIdentity identity, String obstacle) throws IOException {
+    void replace(String call, CheckpointWriter run, RunIdentity identity) throws IOException {
         FileLocks.update(file, () -> {
             boolean isOwn = isOwn();
             if (!isOwn) kept = null;
-            boolean more = exists() && (!isOwn || keepOwn) && keep(isOwn, identity, obstacle, run.round());
+            boolean more = exists() && (!isOwn || keepOwn) && keep(isOwn, identity, run.round());
+            if (isOwn) summaries.remove(stamp(file));
             run.write(call, file);
-            if (obstacle != null && !toldObstacle)
-                Notice.CHECKPOINT.print(
-                        "Only experiment.resume(path) will go on from " + file + ", since " + obstacle + ".");
-            toldObstacle |= obstacle != null;
-            if (superseded != null) delete(superseded);
-            superseded = null;
-            summaries.remove(own);
+            deleteCopy(superseded);
+            if (!isOwn && !keepOwn) deleteCopy(own); // another run has used the file since, and has kept this one
+            superseded = "";
+            CheckpointSummary now = CheckpointSummary.written(file, identity, run);
+            summaries.put(stamp(file), Optional.of(now));
             adopt();
-            summaries.put(own, Optional.of(CheckpointSummary.written(file, identity, run)));
-            if (more) prune();
+            if (more) for (CheckpointSummary state : now.surplus(kept())) delete(state.file());
         });
     }
 
-    private boolean keep(boolean isOwn, RunIdentity identity, String obstacle, int round) throws IOException {
+    private boolean keep(boolean isOwn, RunIdentity identity, int round) throws IOException {
         CheckpointSummary held = summary(file).orElse(null);
         if (held == null) {
-            Notice.NOT_SAVED.print(copies.keepUnknown());
+            Notice.KEPT_COPY.print(copies.keepUnknown());
             return false;
         }
-        Optional<String> difference = held.identity().difference(identity, obstacle);
-        if (!isOwn && difference.isEmpty() && held.round() <= round) return false;
+        if (!isOwn && held.identity().matches(identity) && held.round() <= round) return false;
         Path copy = copies.keepRun(held.round());
         CheckpointSummary copied = Change.of(held, CheckpointSummary::file).to(copy);
         summaries.put(stamp(copy), Optional.of(copied));
         if (kept != null && !kept.contains(copied)) kept.add(0, copied);
-        toldObstacle |= !isOwn && obstacle != null && difference.orElse("").contains(obstacle);
-        if (!isOwn && !(difference.isEmpty() && held.equals(repeated)) && told.add(held.identity()))
+        if (own.isEmpty() && superseded.isEmpty())
             Notice.CHECKPOINT.print(file + " held " + rounds(held) + " "
-                    + difference.orElse("of this run" + (own.isEmpty() ? whyUnused(held) : ""))
-                    + ". It is kept as " + copy
-                    + "."
-                    + (own.isEmpty() ? "" : " Two runs share this file, and each finds its own checkpoints again."));
+                    + held.identity().relation(identity) + ". It is kept as " + copy + ".");
         return true;
     }
 
-    private String whyUnused(CheckpointSummary held) {
-        return held.equals(stopped) ? ", but the rule may stop it earlier" : ", more than this call asks for";
-    }
-
-    private void prune() throws IOException {
-        List<CheckpointSummary> all = List.copyOf(kept());
-        Optional<CheckpointSummary> current = summary(file);
-        for (CheckpointSummary copy : CheckpointSummary.surplus(all, current)) {
-            delete(copy.file());
-            if (current.filter(copy::precedes).isEmpty() && all.stream().noneMatch(copy::precedes))
-                Notice.CHECKPOINT.print("Deleted " + copy.file() + "; only the newest and the longest runs are kept.");
-        }
+    private void deleteCopy(String contents) throws IOException {
+        if (contents.isEmpty()) return;
+        for (CheckpointSummary copy : List.copyOf(kept()))
+            if (contents(copy.file()).equals(contents)) delete(copy.file());
     }
 
     private void delete(Path copy) throws IOException {
         HeldFiles.delete(copy);
-        if (kept != null) kept.removeIf(saved -> saved.file().equals(copy));
+        kept.removeIf(saved -> saved.file().equals(copy));
     }
 
     private static String rounds(CheckpointSummary saved) {
@@ -188,17 +164,26 @@ final class CheckpointStore {
 
     private Optional<CheckpointSummary> summary(Path saved) throws IOException {
         String stamp = stamp(saved);
-        if (!summaries.containsKey(stamp)) summaries.put(stamp, CheckpointSummary.read(saved));
+        if (!summaries.containsKey(stamp))
+            summaries.put(
+                    stamp,
+                    saved.equals(file) && !Checkpoint.sealed(file)
+                            ? Optional.empty()
+                            : CheckpointSummary.read(saved, seen));
         return summaries.get(stamp);
     }
 
-    /** Tells the versions of a file apart without reading it all. */
     private static String stamp(Path saved) throws IOException {
+        return saved + " " + contents(saved);
+    }
+
+    /** Tells the versions of a file apart without reading it all. */
+    private static String contents(Path saved) throws IOException {
         try (RandomAccessFile open = new RandomAccessFile(saved.toFile(), "r")) {
             byte[] tail = new byte[(int) Math.min(TAIL, open.length())];
             open.seek(open.length() - tail.length);
             open.readFully(tail);
-            return saved + " " + open.length() + " " + HexFormat.of().formatHex(tail);
+            return open.length() + " " + HexFormat.of().formatHex(tail);
         }
     }
 }

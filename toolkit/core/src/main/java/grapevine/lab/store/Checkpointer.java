@@ -3,11 +3,14 @@ package grapevine.lab.store;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import grapevine.base.Notice;
+import grapevine.base.files.WritablePlace;
 import grapevine.checkpoint.Checkpoint;
 import grapevine.data.io.FileLocks;
 import grapevine.lab.code.CodeHash.Fingerprint;
 import grapevine.lab.keys.StoredKey;
 import grapevine.lab.migration.Migrations;
+import grapevine.lab.migration.OldKeys;
+import grapevine.lab.setup.Lineage;
 import grapevine.lab.setup.Saving;
 import grapevine.lab.setup.Setup;
 import grapevine.lab.store.ReuseCheck.Objection;
@@ -25,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Does what {@code checkpointEvery} asks for: a run skips the rounds that a checkpoint holds, and saves itself when due. */
 public final class Checkpointer {
@@ -33,12 +37,13 @@ public final class Checkpointer {
     private final Supplier<Simulation<?>> copy;
     private final String data;
     private final Saving saving; // null: the run does not save itself, and hashes nothing
+    private final int rules; // their version
     private final CheckpointStore store;
     private final CheckpointProbes probes;
     private final boolean ownCode;
     private String code = "", start = ""; // see RunIdentity
     private String obstacle; // why the code is unknown; null if it is known
-    private boolean toldOutdated;
+    private boolean toldObstacle, placeChecked;
     private double until = Double.POSITIVE_INFINITY; // see CheckpointSummary
     private int callStart; // the round at which the latest call began
     private int savedRound;
@@ -56,13 +61,18 @@ public final class Checkpointer {
      * @param checksum that of its data
      * @param copy makes a simulation that goes on from where the run is
      */
-    public Checkpointer(Setup setup, Simulation<?> loop, String checksum, Supplier<Simulation<?>> copy) {
+    public Checkpointer(
+            Setup setup, Lineage lineage, Simulation<?> loop, String checksum, Supplier<Simulation<?>> copy) {
         this.setup = setup;
         this.loop = loop;
         this.copy = copy;
         saving = setup.checkpointEvery();
         data = DataIdentity.of(setup.learning(), checksum);
-        store = saving == null ? null : new CheckpointStore(saving.path());
+        rules = saving == null
+                ? 0
+                : Migrations.rulesVersion(
+                        Stream.concat(Stream.of(setup), lineage.readable()).toList());
+        store = saving == null ? null : new CheckpointStore(saving.path(), this::seen);
         probes = new CheckpointProbes(setup, loop);
         ownCode = saving != null && RunIdentity.hasOwnCode(setup);
         if (saving != null) identifyCode();
@@ -72,6 +82,14 @@ public final class Checkpointer {
         Fingerprint now = RunIdentity.code(setup);
         code = Objects.requireNonNullElse(now.hash(), RunIdentity.UNKNOWN);
         obstacle = now.obstacle();
+    }
+
+    private RunIdentity seen(RunIdentity saved) {
+        return saved.under(rules, hash -> isPresentCode(hash) ? code : hash);
+    }
+
+    private boolean isPresentCode(String hash) {
+        return hash.equals(code) || (ownCode && OldKeys.isHashOf(RunIdentity.userCode(setup), hash));
     }
 
     /** The run has a state that does not follow from its experiment alone. */
@@ -84,7 +102,7 @@ public final class Checkpointer {
         RunIdentity then = RunIdentity.of(saved);
         start = then.start();
         probes.adopt(saved);
-        if (!code.equals(then.code()) || !DataIdentity.matches(then.data(), data)) branch();
+        if (!isPresentCode(then.code()) || !DataIdentity.matches(then.data(), data)) branch();
         if (saving != null && Files.exists(saving.path()) && Files.isSameFile(saving.path(), file)) {
             store.adopt();
             keepForRerun(CheckpointSummary.callRoundsIn(saved));
@@ -132,6 +150,8 @@ public final class Checkpointer {
         callStart = loop.round();
         skipped = 0;
         if (!Thread.currentThread().isInterrupted()) skipAhead(limit, experiment);
+        if (!placeChecked && skipped < limit.rounds()) WritablePlace.require(Saving.CALL, saving.path());
+        placeChecked |= skipped < limit.rounds();
         if (ownCode && skipped == 0 && !code.equals(RunIdentity.UNKNOWN)) probes.begin();
         RuntimeException[] unsaved = {null};
         rounds.run(limit.rounds() - skipped, round -> {
@@ -157,12 +177,19 @@ public final class Checkpointer {
             Map<FirstRounds, Optional<Objection>> checked = new HashMap<>();
             for (CheckpointSummary saved : ahead) {
                 if (!saved.identity().matches(identity)) continue;
-                Checkpoint checkpoint = Migrations.read(saved.file());
-                if (checkpoint.round() != saved.round()) continue;
-                if (!limit.notStopped().test(checkpoint)) store.stopsBefore(saved);
-                else if (isConfirmed(saved, checkpoint, checked) && restore(saved, checkpoint, experiment)) return;
+                Optional<Checkpoint> whole = whole(saved).filter(limit.notStopped());
+                if (whole.isPresent()
+                        && isConfirmed(saved, whole.get(), checked)
+                        && restore(saved, whole.get(), experiment)) return;
             }
         });
+    }
+
+    /** Empty if the file is damaged, or has been replaced. */
+    private static Optional<Checkpoint> whole(CheckpointSummary saved) throws IOException {
+        if (!Checkpoint.sealed(saved.file())) return Optional.empty();
+        return Optional.of(Migrations.upgraded(Checkpoint.readUnchecked(saved.file())))
+                .filter(checkpoint -> checkpoint.round() == saved.round());
     }
 
     /** Does work on the checkpoints, unless an interrupt ends it. */
@@ -183,18 +210,12 @@ public final class Checkpointer {
             CheckpointSummary saved, Checkpoint checkpoint, Map<FirstRounds, Optional<Objection>> checked) {
         if (!ownCode) return true;
         Optional<FirstRounds> next = probes.next(checkpoint);
-        if (next.isEmpty()) {
-            store.repeats(saved);
-            return false;
-        }
+        if (next.isEmpty()) return false; // checking it would take as long as its rounds
         String call = Saved.call(checkpoint.experiment().getAsJsonObject());
         Optional<Objection> objection =
                 checked.computeIfAbsent(next.get(), first -> ReuseCheck.repeat(this::difference, first, call));
-        if (objection.isEmpty()) return true;
-        store.outdate(saved);
-        if (!toldOutdated) Notice.CHECKPOINT.print(objection.get().note(saved.file()));
-        toldOutdated = true;
-        return false;
+        if (objection.isPresent()) store.outdate(saved);
+        return objection.isEmpty();
     }
 
     private Optional<String> difference(FirstRounds stored) {
@@ -209,21 +230,19 @@ public final class Checkpointer {
         try {
             loop.restore(checkpoint);
         } catch (IllegalArgumentException refused) {
-            Notice.NOT_SAVED.print("The run cannot go on from " + saved.file() + ": " + refused.getMessage());
-            store.reject(saved);
+            store.reject(saved); // it is kept as a damaged file, with a note
             return false;
         }
         skipped = saved.round() - first;
         savedRound = saved.round();
         until = saved.until();
         probes.adopt(checkpoint.experiment().getAsJsonObject());
-        boolean isCopy = !saved.file().equals(saving.path());
-        if (isCopy) {
+        if (saved.file().equals(saving.path())) store.adopt();
+        else {
             store.takeBack(saved.file());
             save(Saving.CALL, saving.path(), experiment);
-        } else store.adopt();
-        Notice.CHECKPOINT.print("The run goes on from round " + saved.round() + " of " + saved.file()
-                + (isCopy ? ", which moves back to " + saving.path().getFileName() + "." : "."));
+        }
+        Notice.CHECKPOINT.print("The run goes on from round " + saved.round() + " of " + saving.path() + ".");
         return true;
     }
 
@@ -258,7 +277,11 @@ public final class Checkpointer {
             if (saving != null && saving.isTo(path)) {
                 json.addProperty(Saved.EVERY, saving.rounds());
                 json.addProperty(CheckpointSummary.CALL_ROUNDS, loop.round() - callStart);
-                store.replace(call, loop.checkpoint(json), identity(json), obstacle);
+                store.replace(call, loop.checkpoint(json), identity(json));
+                if (obstacle != null && !toldObstacle)
+                    Notice.NOT_SAVED.print(
+                            "Only experiment.resume(path) will go on from " + path + ", since " + obstacle + ".");
+                toldObstacle |= obstacle != null;
                 savedRound = loop.round();
             } else FileLocks.whileUnchanged(path, () -> loop.checkpoint(json).write(call, path));
         } finally {
@@ -266,8 +289,8 @@ public final class Checkpointer {
         }
     }
 
-    private static RunIdentity identity(JsonObject experiment) {
+    private RunIdentity identity(JsonObject experiment) {
         String asInFiles = SettingsJson.GSON.toJson(experiment);
-        return RunIdentity.of(JsonParser.parseString(asInFiles).getAsJsonObject());
+        return seen(RunIdentity.of(JsonParser.parseString(asInFiles).getAsJsonObject()));
     }
 }

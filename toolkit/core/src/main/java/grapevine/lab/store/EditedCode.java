@@ -3,21 +3,20 @@ package grapevine.lab.store;
 import com.google.gson.JsonObject;
 import grapevine.checkpoint.Checkpoint;
 import grapevine.core.Measurement;
-import grapevine.lab.formats.Corrections;
 import grapevine.lab.migration.Migrations;
 import grapevine.lab.migration.OldKeys;
 import grapevine.lab.setup.Lineage;
 import grapevine.lab.setup.Setup;
 import grapevine.lab.setup.TaskStarts;
 import grapevine.simulation.Simulation;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Notices that a run is resumed with other code of its user's, such as another lambda as its model, metric or loss. The
- * hash of a lambda also changes with the rest of its statement, and code outside a notebook has none. So unless the hashes
- * are equal, the code is judged by its numbers: those of the run's first rounds, and those of the saved models.
+ * Notices that a run is resumed with other code of its user's, such as another lambda as its model, metric or loss. Its
+ * hash decides. Code without one, as outside a notebook, is judged by its numbers: those of the run's first rounds, and
+ * those of the saved models.
  */
 public final class EditedCode {
     private static final String HASH = "codeWhenSaved", NUMBERS = "numbersWhenSaved";
@@ -25,7 +24,7 @@ public final class EditedCode {
     private final Setup setup;
     private final Checkpoint saved;
     private final JsonObject json;
-    private final boolean inDoubt;
+    private final boolean edited, inDoubt;
 
     /** Prepares the check of a saved run that goes on with these settings. */
     public EditedCode(Setup setup, Checkpoint saved) {
@@ -33,20 +32,33 @@ public final class EditedCode {
         this.saved = saved;
         json = saved.experiment().getAsJsonObject();
         String hash = RunIdentity.text(json, json.has(HASH) ? HASH : RunIdentity.CODE);
-        String data = RunIdentity.text(json, RunInputs.CHECKSUM);
-        inDoubt = RunIdentity.hasOwnCode(setup)
-                && !hash.equals(RunIdentity.code(setup).hash())
-                && !OldKeys.compiledHash(RunIdentity.userCode(setup)).equals(Optional.of(hash))
-                && OwnCode.edited(json.get("chosen"), setup).isEmpty() // these two have warnings of their own
-                && data.equals(setup.learning().checksum())
-                && !Migrations.measuredOtherwise(json, setup);
+        String now = RunIdentity.code(setup).hash();
+        boolean differs = RunIdentity.hasOwnCode(setup)
+                && !hash.equals(now)
+                && !OldKeys.isHashOf(RunIdentity.userCode(setup), hash);
+        boolean comparable = now != null
+                && !hash.isEmpty()
+                && !hash.equals(RunIdentity.UNKNOWN)
+                && !Migrations.hashesWholeStatements(json);
+        edited = differs && comparable;
+        inDoubt = differs && !comparable && !Migrations.measuredOtherwise(json, setup);
+    }
+
+    /** What the hashes show, in words; empty if they show no edit. */
+    public Optional<String> byHash() {
+        List<String> records = OwnCode.edited(json.get("chosen"), setup).stream()
+                .filter(OwnCode.hashes(setup)::containsKey)
+                .toList();
+        String which = records.isEmpty() ? "" : " of " + String.join(", ", records);
+        return Optional.of("other code" + which + ", or other values of the variables or files that it reads")
+                .filter(any -> edited || !records.isEmpty());
     }
 
     /** Adds what the check needs to a run that is being saved; {@code last} is its newest measurement. */
-    public static void describe(JsonObject json, Setup setup, Supplier<Optional<Measurement>> last) {
+    public static void describe(JsonObject json, Setup setup, Optional<Measurement> last) {
         if (!RunIdentity.hasOwnCode(setup)) return;
         Optional.ofNullable(RunIdentity.code(setup).hash()).ifPresent(hash -> json.addProperty(HASH, hash));
-        last.get().ifPresent(row -> json.add(NUMBERS, RunResult.GSON.toJsonTree(FirstRounds.of(row, setup))));
+        last.ifPresent(row -> json.add(NUMBERS, RunResult.GSON.toJsonTree(FirstRounds.of(row, setup))));
     }
 
     /** How the first rounds now differ, in words. After a correction, which may change them too, only the start is compared. */
@@ -54,7 +66,8 @@ public final class EditedCode {
         if (!inDoubt || lineage.readable().count() < lineage.forks().size()) return Optional.empty();
         Setup first = lineage.readable().findFirst().orElse(setup);
         int end = lineage.isEmpty() ? saved.round() : lineage.forks().get(0).round() - 1;
-        boolean corrected = RunIdentity.revision(json) < Corrections.REVISION;
+        boolean corrected =
+                Migrations.correctedSince(RunIdentity.revision(json), first).isPresent();
         return Stream.concat(
                         CheckpointProbes.in(json).stream(),
                         saved.history().stream().map(FirstRounds::ofEarlier))

@@ -16,10 +16,9 @@ import grapevine.core.Subject;
 import grapevine.core.text.ColumnNames;
 import grapevine.data.io.FileLocks;
 import grapevine.data.io.PublishedFiles;
-import grapevine.lab.formats.Corrections;
-import grapevine.lab.formats.VerifiedResults;
 import grapevine.lab.keys.StoredKey;
 import grapevine.lab.migration.OldKeys;
+import grapevine.lab.setup.Setup;
 import grapevine.lab.verify.SavedResult;
 import grapevine.lab.verify.Verification;
 import java.io.IOException;
@@ -35,12 +34,11 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.codec.digest.DigestUtils;
 import org.apache.commons.csv.CSVFormat;
@@ -69,7 +67,6 @@ public final class PublishedRuns {
 
     private final String call;
     private final IdentityHashMap<Entry, Path> files = new IdentityHashMap<>();
-    private final Map<Path, Boolean> verified = new ConcurrentHashMap<>();
     private final Map<Path, String> checksums = new LinkedHashMap<>();
     private final Map<String, List<Entry>> runs = new LinkedHashMap<>();
     private final OldKeys oldKeys;
@@ -124,13 +121,20 @@ public final class PublishedRuns {
             return rows.isEmpty() || rows.get(rows.size() - 1).values().containsKey(metric);
         }
 
-        /** Whether it is the same run with at least the same scores. One that tried a rate keeps only a single score. */
+        /** Whether it is the same result with at least the same scores. A run that tried a rate keeps only a single score. */
         boolean replaces(Entry other) {
             return key.equals(other.key)
                     && tunes() == other.tunes()
+                    && revision == other.revision
+                    && DataIdentity.matches(other.data, data)
+                    && Objects.equals(firstNumbers(), other.firstNumbers())
                     && other.rows.stream()
                             .flatMap(row -> row.values().keySet().stream())
                             .allMatch(this::measured);
+        }
+
+        private Map<String, Double> firstNumbers() {
+            return first == null ? null : first.numbers();
         }
 
         public RunResult whole(Subject subject) {
@@ -313,7 +317,7 @@ public final class PublishedRuns {
 
     /**
      * A run with these of its measurements. If these files have it under an old name that is as good as its key, it
-     * keeps that name, and so replaces its line and stays verified.
+     * keeps that name, and so replaces its line.
      */
     public Entry entry(String name, StoredKey key, String data, String copy, RunResult run, List<Measurement> rows) {
         String stored = oldName(key)
@@ -346,23 +350,24 @@ public final class PublishedRuns {
     }
 
     /**
-     * Takes the first of a run's entries to which a check does not object.
+     * Takes the first of a run's entries that is not outdated, and to which a check does not object.
      *
-     * @param notes is told why there is none, or that an earlier revision has computed it
+     * @param setup null for a computation that is no experiment
+     * @param notes is told why there is none
      * @param recomputed gives what {@code verify} checks of it
      */
     public Optional<Entry> take(
             Stream<Entry> entries,
+            Setup setup,
             Function<Entry, Optional<ReuseCheck.Objection>> check,
             Consumer<String> notes,
             Function<Entry, SavedResult> recomputed) {
         List<String> objections = new ArrayList<>();
         for (Entry entry : entries.toList()) {
-            Optional<ReuseCheck.Objection> objection = Verification.current().isPresent()
-                    ? Optional.empty()
-                    : check.apply(entry); // verify recomputes runs itself
+            // verify recomputes runs itself
+            Optional<ReuseCheck.Objection> objection = ReuseCheck.outdated(entry.revision(), setup)
+                    .or(() -> Verification.current().isPresent() ? Optional.empty() : check.apply(entry));
             if (objection.isEmpty()) {
-                outdated(entry).ifPresent(notes);
                 Verification.current()
                         .ifPresent(verification -> verification.offer(entry.key(), recomputed.apply(entry)));
                 return Optional.of(entry);
@@ -378,57 +383,31 @@ public final class PublishedRuns {
         return String.valueOf(files.get(entry).getFileName());
     }
 
-    /** The error if the data at hand are not those of a published run; both are given by their checksums. */
-    public IllegalArgumentException otherData(String name, String saved, String here) {
-        String remedy = call.equals(REUSE)
-                ? "leave out " + REUSE
-                : files.keySet().stream()
-                        .filter(entry -> entry.data().equals(saved))
-                        .map(entry -> files.get(entry).toString())
-                        .distinct()
-                        .sorted()
-                        .collect(Collectors.joining(" and ", "delete ", ""));
-        return new IllegalArgumentException(
-                call + " needs the data that " + Quoted.of(name) + " was saved with, checksum "
-                        + Quoted.of(saved) + ", got other data"
-                        + (DataIdentity.isKeyed(here) ? " or another secret of the noise" : "") + ", checksum " + here
-                        + "; restore them, or " + remedy
-                        + " to compute all runs on your data");
+    /** All runs of its files. */
+    public Stream<Entry> entries() {
+        return runs.values().stream().flatMap(List::stream);
     }
 
-    /** The note if an earlier revision computed the run, unless it was verified since. */
-    public Optional<String> outdated(Entry entry) {
-        Path file = files.get(entry);
-        Optional<String> note = Corrections.note(
-                entry.revision(), file, call.equals(REUSE) ? "leave out reuse(path)" : "delete that file");
-        return note.filter(any -> !verified.computeIfAbsent(file, it -> VerifiedResults.lists(it, earlierRuns(it))));
-    }
-
-    /** Identifies the runs of earlier revisions in a file, whichever runs are added to it; empty if it has none. */
-    public String earlierRuns(Path file) {
-        return files.keySet().stream()
-                .filter(entry -> entry.revision() < Corrections.REVISION
-                        && files.get(entry).equals(file))
-                .map(entry -> entry.key() + "," + entry.data() + "," + entry.revision())
-                .sorted()
-                .collect(Collectors.joining(";"));
+    /** Whether it has read this file. */
+    public boolean hasRead(Path file) {
+        Path wanted = file.toAbsolutePath().normalize();
+        return checksums.keySet().stream()
+                .anyMatch(read -> read.toAbsolutePath().normalize().equals(wanted));
     }
 
     /** Writes these runs, and after them those of the file that they do not replace. */
-    public static void addTo(Path file, List<Entry> entries) {
+    public static void addTo(String call, Path file, List<Entry> entries) {
         try {
             FileLocks.update(file, () -> merge(file, entries));
         } catch (IOException e) {
-            throw new UncheckedIOException("Reproduction needs a place that can be written, got " + file + ": " + e, e);
+            throw new UncheckedIOException(call + " needs a place that can be written, got " + file + ": " + e, e);
         }
     }
 
     /** A file without a count of its cells gets none, so that its lines stay as they are. */
     private static void merge(Path file, List<Entry> entries) {
         PublishedRuns earlier = new PublishedRuns(Files.exists(file) ? List.of(file) : List.of());
-        Stream<Entry> kept = earlier.runs.values().stream()
-                .flatMap(List::stream)
-                .filter(old -> entries.stream().noneMatch(entry -> entry.replaces(old)));
+        Stream<Entry> kept = earlier.entries().filter(old -> entries.stream().noneMatch(entry -> entry.replaces(old)));
         write(Stream.concat(entries.stream(), kept).toList(), file, !earlier.uncounted);
     }
 

@@ -1,6 +1,8 @@
 package grapevine.lab.store;
 
 import grapevine.base.Quoted;
+import grapevine.lab.migration.Migrations;
+import grapevine.lab.setup.Setup;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,8 +25,7 @@ import java.util.concurrent.CancellationException;
  * no check.
  *
  * <p>On the same kind of processor, numbers may differ by rounding. On another one, on a GPU, and for runs that
- * were stored without their first rounds, they may differ by 1 %. Published runs whose data are not on this machine are taken by their hash alone,
- * with a note.
+ * were stored without their first rounds, they may differ by 1 %. Published runs whose data are not on this machine are taken by their hash alone.
  */
 public final class ReuseCheck {
     /** Stands for whatever the name of a stored run leaves out. */
@@ -40,10 +41,19 @@ public final class ReuseCheck {
      * @param failed whether its first rounds could not be computed here
      */
     public record Objection(String text, boolean failed) {
+        /** Against a run on other data, which includes a private one under another secret. */
+        public static final Objection OTHER_DATA = new Objection("on other data", false);
+
         /** The note for the file that holds the run. */
         public String note(Object file) {
             return file + " holds runs " + text + ". They are computed again.";
         }
+    }
+
+    /** Why a result of this revision does not hold for an experiment, which is null for any other computation. */
+    public static Optional<Objection> outdated(int revision, Setup setup) {
+        return Migrations.correctedSince(revision, setup)
+                .map(rules -> new Objection("from before a correction, in which " + rules, false));
     }
 
     /** A run that can begin again. */

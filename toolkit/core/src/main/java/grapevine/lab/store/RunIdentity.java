@@ -18,8 +18,8 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /**
@@ -32,6 +32,7 @@ import org.apache.commons.codec.digest.DigestUtils;
  * @param settings a hash of {@linkplain Saved#numbers the experiment} and its forks
  * @param code see {@link #code(Setup)}
  * @param data see {@link DataIdentity}
+ * @param revision the earliest that has computed some of its rounds
  * @param start a hash of the state at the last fork, or change of code or data; empty if there was none
  */
 public record RunIdentity(String settings, String code, String data, int revision, String start) {
@@ -123,8 +124,17 @@ public record RunIdentity(String settings, String code, String data, int revisio
 
     /** The identity of a run whose code has turned out to be other than this says. */
     RunIdentity withOtherCode() {
-        return new RunIdentity(
-                settings, code.isEmpty() ? code : "other", code.isEmpty() ? "other" : data, revision, start);
+        return new RunIdentity(settings, "other", data, revision, start);
+    }
+
+    /**
+     * The identity as another run sees it, to which all revisions are alike that have its rules as they are today.
+     *
+     * @param rules the version of the other's rules
+     * @param present gives the other's hash of its code for an earlier hash of the same code
+     */
+    RunIdentity under(int rules, UnaryOperator<String> present) {
+        return new RunIdentity(settings, present.apply(code), data, Math.min(revision, rules), start);
     }
 
     public static int revision(JsonObject saved) {
@@ -158,23 +168,18 @@ public record RunIdentity(String settings, String code, String data, int revisio
     }
 
     boolean matches(RunIdentity other) {
-        return isKnown() && equals(other);
+        return isKnown()
+                && DataIdentity.matches(data, other.data)
+                && other.equals(new RunIdentity(settings, code, other.data, revision, start));
     }
 
-    /**
-     * What this saved run is to another, in words that follow "200 rounds"; empty if they match.
-     *
-     * @param obstacle why the other's code cannot be identified; null if it can
-     */
-    Optional<String> difference(RunIdentity now, String obstacle) {
-        if (revision != now.revision) return Optional.of("of another version of Grapevine");
-        if (!DataIdentity.matches(data, now.data)) return Optional.of("on other data");
-        if (!settings.equals(now.settings)) return Optional.of("of another experiment");
-        if (code.equals(UNKNOWN) || now.code.equals(UNKNOWN) || code.isEmpty() != now.code.isEmpty())
-            return Optional.of("with code that cannot be compared" + (obstacle == null ? "" : ", since " + obstacle)
-                    + ". Only experiment.resume with the kept file goes on from it");
-        if (!code.equals(now.code))
-            return Optional.of("with other code, or other values of the variables or files that it reads");
-        return matches(now) ? Optional.empty() : Optional.of("of a run that began differently");
+    /** What this saved run is to another, in words that follow "200 rounds". */
+    String relation(RunIdentity now) {
+        if (!settings.equals(now.settings)) return "of another experiment";
+        if (!DataIdentity.matches(data, now.data)) return "on other data";
+        if (revision != now.revision) return "from before a correction of Grapevine";
+        if (code.equals(UNKNOWN) || now.code.equals(UNKNOWN)) return "with code that cannot be compared";
+        if (!code.equals(now.code)) return "with other code, or other values of the variables or files that it reads";
+        return matches(now) ? "of this run, which this call cannot use" : "of a run that began differently";
     }
 }

@@ -9,9 +9,9 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonPrimitive;
 import com.google.gson.JsonSerializer;
 import grapevine.base.Change;
-import grapevine.base.Notice;
 import grapevine.data.CsvTexts;
 import grapevine.data.Dataset;
+import grapevine.data.Drawn;
 import grapevine.data.Source;
 import grapevine.data.tables.SourceInputs;
 import grapevine.data.tables.loading.ReaderRules;
@@ -85,8 +85,18 @@ public final class RunInputs {
             return setup; // whose data have changed, or are refused too
         }
         run.addProperty(CHECKSUM, data.checksum());
-        Notice.OLD_FILE.print("The data keep the test rows and the encoding with which the run was saved.");
+        run.remove(RunIdentity.DATA);
         return restored;
+    }
+
+    /** Whether an experiment has the data of a saved run, as far as its file tells. Generated data follow from their settings, and may round differently on another processor. */
+    public static boolean areOf(JsonObject run, Setup setup) {
+        String stored = RunIdentity.of(run).data();
+        return stored.isEmpty()
+                || (setup.learning() instanceof FromData from && from.data() instanceof Drawn)
+                || DataIdentity.matches(
+                        stored,
+                        DataIdentity.of(setup.learning(), setup.learning().checksum()));
     }
 
     /** Takes the inputs of a source out of the list, if they come next. */

@@ -10,7 +10,7 @@ import grapevine.data.Samples;
 import grapevine.data.io.Memory;
 import grapevine.graph.files.GraphFile;
 import grapevine.lab.code.ProgramCode;
-import grapevine.lab.formats.Corrections;
+import grapevine.lab.migration.Migrations;
 import grapevine.lab.setup.DataFiles;
 import grapevine.lab.setup.FromData;
 import grapevine.lab.setup.Lineage;
@@ -100,7 +100,7 @@ public final class RunNoise {
         Dataset data = from.source().forSeed(setup.seed()).load();
         List<int[]> shares = from.shares(setup.topology().clients(), setup.centralized(), setup.streams());
         return NoiseSecret.checksum(
-                Corrections.REVISION + " " + Corrections.RULES,
+                "rules " + Migrations.rulesVersion(List.of(setup)),
                 settings(setup),
                 Objects.requireNonNullElseGet(RunIdentity.code(setup).hash(), () -> code(setup)),
                 data.shape() + " " + data.classes().size(),

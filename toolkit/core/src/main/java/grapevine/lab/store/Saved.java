@@ -11,9 +11,12 @@ import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
+import grapevine.base.Change;
 import grapevine.base.files.NaturalOrder;
 import grapevine.channel.AvailabilityTrace;
 import grapevine.channel.LinkMatrix;
+import grapevine.checkpoint.Checkpoint;
+import grapevine.core.Measurement;
 import grapevine.data.ByClient;
 import grapevine.data.Target;
 import grapevine.data.formats.LeafReader;
@@ -39,6 +42,9 @@ import java.util.stream.Stream;
  * <p>The path of {@code checkpointEvery} is never written, only its interval.
  */
 public final class Saved {
+    /** The name of the measurement that a run had when it was saved. */
+    public static final String LAST = "lastMeasurement";
+
     static final String EVERY = "checkpointEvery";
 
     private Saved() {}
@@ -67,6 +73,15 @@ public final class Saved {
 
     public static String call(JsonObject json) {
         return json.get("call").getAsString();
+    }
+
+    /** A saved run with the measurement of its last round, even if that was not due. */
+    public static Checkpoint withLastMeasurement(Checkpoint saved) {
+        Measurement last =
+                RunResult.GSON.fromJson(saved.experiment().getAsJsonObject().get(LAST), Measurement.class);
+        if (last == null || saved.history().stream().anyMatch(row -> row.round() == last.round())) return saved;
+        return Change.of(saved, Checkpoint::history)
+                .to(Stream.concat(saved.history().stream(), Stream.of(last)).toList());
     }
 
     /** Rejects an experiment, made by this call, whose results would differ from those of the saved one. */

@@ -1,17 +1,15 @@
 package grapevine.lab.store;
 
 import com.google.gson.JsonParseException;
-import grapevine.base.Notice;
-import grapevine.base.Records;
 import grapevine.base.files.TextDecoder;
 import grapevine.base.stored.Persistent;
 import grapevine.lab.formats.Corrections;
-import grapevine.lab.formats.VerifiedResults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -40,22 +38,17 @@ public final class SavedNumbers {
                         Collectors.joining(",\n", "{\"revision\":" + Corrections.REVISION + ",\"rows\":[\n", "\n]}\n"));
     }
 
-    public static double[][] read(Path file) throws IOException {
-        String damaged =
-                "numbers(name, compute) needs a file that it wrote, got " + file + "; delete it to compute it again";
-        Records.require(Files.size(file) <= LARGEST, damaged);
-        String json = TextDecoder.text(file);
-        Stored stored;
+    /** Empty if the file is damaged or something else. */
+    public static Optional<double[][]> read(Path file) throws IOException {
+        if (Files.size(file) > LARGEST) return Optional.empty();
         try {
-            stored = RunResult.GSON.fromJson(
-                    BARE_ROWS.matcher(json).lookingAt() ? "{\"rows\":" + json + "}" : json, Stored.class);
-        } catch (JsonParseException | IllegalArgumentException e) {
-            throw new IllegalArgumentException(damaged, e);
+            String json = TextDecoder.text(file);
+            String whole = BARE_ROWS.matcher(json).lookingAt() ? "{\"rows\":" + json + "}" : json;
+            return Optional.ofNullable(RunResult.GSON.fromJson(whole, Stored.class))
+                    .map(stored -> stored.rows)
+                    .filter(SavedNumbers::complete);
+        } catch (JsonParseException | IllegalArgumentException damaged) {
+            return Optional.empty();
         }
-        Records.require(stored != null && complete(stored.rows), damaged);
-        Corrections.note(stored.revision, file, "delete that file")
-                .filter(note -> !VerifiedResults.lists(file, json))
-                .ifPresent(Notice.OLD_FILE::print);
-        return stored.rows;
     }
 }

@@ -4,6 +4,7 @@ import com.google.gson.JsonParseException;
 import grapevine.base.Notice;
 import grapevine.base.files.Journal;
 import grapevine.base.files.WholeFile;
+import grapevine.base.files.WritablePlace;
 import grapevine.base.stored.Persistent;
 import grapevine.core.History;
 import grapevine.data.io.FileLocks;
@@ -20,14 +21,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The JSON file of {@code saveTo(path)}, with a result under each name. A journal beside it has the latest ones. */
+/**
+ * The JSON file of {@code saveTo(path)}. It never loses a run, so a name may have several, of which the last is the newest.
+ * A journal beside it has the latest ones.
+ */
 @Persistent(value = "saved sweeps", name = "grapevine.SavedRuns")
 public final class SavedRuns {
+    private static final String CALL = "saveTo(path)";
     private static final long OFTEN = 10_000_000_000L; // nanoseconds
 
     public final Path file; // null: nothing is saved
-    private final Map<String, RunResult> runs = new LinkedHashMap<>();
-    private final Map<String, RunResult> unwritten = new LinkedHashMap<>(); // they replace runs of the file
+    private final Map<String, List<RunResult>> runs = new LinkedHashMap<>(); // by name, the newest last
+    private final List<Line> unwritten = new ArrayList<>();
     private OldKeys oldKeys; // null without a file
     private long written = System.nanoTime();
     private boolean changed;
@@ -40,6 +45,7 @@ public final class SavedRuns {
         this.file = file;
 
         if (file == null) return;
+        if (!Files.exists(file)) WritablePlace.require(CALL, file);
         try {
             if (!Files.exists(file))
                 FileLocks.update(file, () -> {
@@ -50,44 +56,59 @@ public final class SavedRuns {
         } catch (IOException e) {
             throw new UncheckedIOException("saveTo(path) needs a place that can be written, got " + file + ": " + e, e);
         }
-        runs.putAll(read());
-        oldKeys =
-                new OldKeys(runs.keySet(), name -> String.valueOf(runs.get(name).experiment()));
+        changed = read(CALL, file, runs);
+        oldKeys = new OldKeys(
+                runs.keySet(), name -> String.valueOf(runs.get(name).getLast().experiment()));
     }
 
-    private Map<String, RunResult> read() {
-        Map<String, RunResult> saved = new LinkedHashMap<>();
+    /** All runs of a file and of its journal. */
+    public static List<RunResult> all(String call, Path file) {
+        Map<String, List<RunResult>> runs = new LinkedHashMap<>();
+        read(call, file, runs);
+        return runs.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** A run with further measurements, which has the same time, takes the place of its earlier form. */
+    private static void keep(Line line, Map<String, List<RunResult>> runs) {
+        List<RunResult> named = runs.computeIfAbsent(line.run, any -> new ArrayList<>());
+        named.removeIf(run -> run.seconds() == line.measured.seconds() && run.revision() == line.measured.revision());
+        named.add(line.measured);
+    }
+
+    /** Adds the runs of a file to others, and returns whether its journal has any. */
+    private static boolean read(String call, Path file, Map<String, List<RunResult>> runs) {
         try {
             List<Line> lines = new ArrayList<>();
             for (String line : new Journal(file).lines()) lines.add(RunResult.GSON.fromJson(line, Line.class));
-            changed |= !lines.isEmpty();
+            boolean journalled = !lines.isEmpty();
             if (Files.size(file) > 0)
                 lines.addAll(0, List.of(RunResult.GSON.fromJson(Files.readString(file), Line[].class)));
             for (Line line : lines) {
                 History history = line.measured.history();
                 if (line.run == null
-                        || line.measured.diverged() == null && history.rows().isEmpty()) throw damaged(null);
-                saved.put(line.run, line.measured);
+                        || line.measured.diverged() == null && history.rows().isEmpty())
+                    throw damaged(call, file, null);
+                keep(line, runs);
             }
-            return saved;
+            return journalled;
         } catch (JsonParseException | NullPointerException | CharacterCodingException nonsense) {
-            throw damaged(nonsense);
+            throw damaged(call, file, nonsense);
         } catch (IOException e) {
-            throw new UncheckedIOException("saveTo(path) needs a file that can be read, got " + file + ": " + e, e);
+            throw new UncheckedIOException(call + " needs a file that can be read, got " + file + ": " + e, e);
         }
     }
 
-    private IllegalArgumentException damaged(Exception cause) {
+    private static IllegalArgumentException damaged(String call, Path file, Exception cause) {
         return new IllegalArgumentException(
-                "saveTo(path) needs a new file or one that it wrote, got " + file
-                        + ", which is damaged or something else",
+                call + (call.equals(CALL) ? " needs a new file or one that it wrote" : " needs stored results")
+                        + ", got " + file + ", which is damaged or something else",
                 cause);
     }
 
     /** Keeps a run for the next {@link #write}. */
     public void put(String name, RunResult run) {
-        runs.put(name, run);
-        unwritten.put(name, run);
+        keep(new Line(name, run), runs);
+        unwritten.add(new Line(name, run));
         changed = true;
     }
 
@@ -116,10 +137,10 @@ public final class SavedRuns {
     }
 
     private void merge() throws IOException {
-        if (Files.exists(file)) runs.putAll(read());
-        runs.putAll(unwritten);
+        if (Files.exists(file)) read(CALL, file, runs);
+        unwritten.forEach(line -> keep(line, runs));
         Line[] lines = runs.entrySet().stream()
-                .map(run -> new Line(run.getKey(), run.getValue()))
+                .flatMap(named -> named.getValue().stream().map(run -> new Line(named.getKey(), run)))
                 .toArray(Line[]::new);
         WholeFile.write(file, beside -> Files.writeString(beside, RunResult.GSON.toJson(lines)));
         new Journal(file).delete();
@@ -130,8 +151,9 @@ public final class SavedRuns {
         return runs.isEmpty();
     }
 
-    public Optional<RunResult> get(String name) {
-        return Optional.ofNullable(runs.get(name));
+    /** The runs of a name, the newest first. */
+    public List<RunResult> get(String name) {
+        return List.copyOf(runs.getOrDefault(name, List.of()).reversed());
     }
 
     /** The name under which the file has the run of a key, if that is not the key's own. */

@@ -82,8 +82,12 @@ final class Cell implements Trials.Group {
      */
     record Ready(Job job, Consumer<FinishedRun> measured, Consumer<String> failed) {}
 
-    /** Takes its published runs. It loads data only to check the runs of a user's code. */
-    Cell(SweepPlan plan, SweepPlan.CellPlan own, RunStore store) {
+    /**
+     * Takes its published runs. It loads data only to check the runs of a user's code.
+     *
+     * @param loaded the identities of the data that the cells of its sweep have loaded, by their source
+     */
+    Cell(SweepPlan plan, SweepPlan.CellPlan own, RunStore store, Map<Object, String> loaded) {
         this.plan = plan;
         this.own = own;
         this.store = store;
@@ -105,18 +109,12 @@ final class Cell implements Trials.Group {
                 own.rate(),
                 candidates.stream().map(SweepPlan.Variant::levels).toList());
         scores = new SeedRuns(own.levels(), plan.seeds(), tuning, this::rated);
-        published = new PublishedCell(plan, store, name, setup, ownCode);
+        published = new PublishedCell(plan, store, setup, ownCode, loaded);
         fill(job -> null);
     }
 
-    /**
-     * If runs are left to compute, or the data are the user's files and are there, rejects weights and models that do not fit, and data that differ from those of the
-     * published runs.
-     *
-     * @param others the cells that have published runs
-     */
-    void check(List<PublishedCell> others) {
-        published.requireDataOfOwnCode();
+    /** Loads the data if runs are left to compute, or if they are the user's files and are there. Rejects what does not fit them. */
+    void check() {
         boolean ownFiles = setup.learning() instanceof FromData from && DataFiles.present(from.data());
         if (published.reused > 0 && ready().isEmpty() && !ownFiles) return;
         if (setup.learning() instanceof FromData from)
@@ -126,7 +124,7 @@ final class Cell implements Trials.Group {
         } catch (IllegalArgumentException refused) {
             throw plan.varied() ? new IllegalArgumentException(name + ": " + refused.getMessage(), refused) : refused;
         }
-        published.load(others);
+        published.load();
     }
 
     /** Warns of its options, now and when runs have ended; not if all its runs are published ones, which need no data. */

@@ -15,7 +15,9 @@ import grapevine.lab.store.RunResult;
 import grapevine.lab.trials.Job;
 import grapevine.lab.trials.RunStore;
 import java.io.UncheckedIOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -23,24 +25,21 @@ import java.util.stream.Stream;
 final class PublishedCell {
     private final SweepPlan plan;
     private final RunStore store;
-    private final String name;
     private final Setup setup;
     private final boolean ownCode;
+    private final Map<Object, String> loaded; // the identities of the data that the sweep has loaded, by their source
     String data; // their DataIdentity, from the data or from a published run
     int reused; // published runs
-
     private String publishedCopy; // of the data of its published runs; null without any
-
-    private String otherData; // those of a published run of its own code, if they differ from the data here
-
     private boolean dataMissing; // so that its published runs of own code are not checked
 
-    PublishedCell(SweepPlan plan, RunStore store, String name, Setup setup, boolean ownCode) {
+    PublishedCell(SweepPlan plan, RunStore store, Setup setup, boolean ownCode, Map<Object, String> loaded) {
         this.plan = plan;
         this.store = store;
-        this.name = name;
         this.setup = setup;
         this.ownCode = ownCode;
+        this.loaded = loaded;
+        if (!loaded.isEmpty()) data = loaded.get(source(setup));
     }
 
     Optional<RunResult> take(Job job) {
@@ -48,13 +47,13 @@ final class PublishedCell {
         if (file.isEmpty()) return Optional.empty();
 
         Stream<PublishedRuns.Entry> found = file.find(job.publishedKey(), job.tunes())
-                .filter(entry -> data == null || DataIdentity.matches(entry.data(), data))
                 .filter(entry -> Stream.concat(
                                 Stream.ofNullable(plan.described().goal()).map(Goal::metric),
                                 job.tunes() ? Stream.empty() : plan.kept().stream())
                         .allMatch(metric -> implies(entry, job, metric)));
         return file.take(
                         found,
+                        job.setup(),
                         entry -> objection(job, entry),
                         store::note,
                         entry -> new PublishedRunCheck(file.fileName(entry), job, entry, setup.learning()))
@@ -68,22 +67,15 @@ final class PublishedCell {
 
     /** Published runs need no download, so without their data the runs of a user's code are taken by their key alone. */
     private Optional<ReuseCheck.Objection> objection(Job job, PublishedRuns.Entry entry) {
-        if (!ownCode) return store.objection(job, entry);
-        if (dataMissing) return Optional.empty();
-        if (data == null)
+        if (ownCode && data == null && !dataMissing)
             try {
                 data = DataFolder.readOnly(() -> DataIdentity.of(setup));
             } catch (IllegalArgumentException | UncheckedIOException missing) {
                 dataMissing = true;
-                store.note("The runs of your own code in " + store.published.fileName(entry)
-                        + " are not checked, since their data are not here.");
-                return Optional.empty();
             }
-        if (!DataIdentity.matches(entry.data(), data)) {
-            otherData = entry.data();
-            return Optional.of(new ReuseCheck.Objection("on other data", false));
-        }
-        return store.objection(job, entry);
+        if (data != null && !DataIdentity.matches(entry.data(), data))
+            return Optional.of(ReuseCheck.Objection.OTHER_DATA);
+        return dataMissing ? Optional.empty() : store.objection(job, entry);
     }
 
     private static boolean implies(PublishedRuns.Entry entry, Job job, String metric) {
@@ -108,17 +100,25 @@ final class PublishedCell {
                 : learning;
     }
 
-    /** Rejects data that differ from those of a published run of its own code. */
-    void requireDataOfOwnCode() {
-        if (otherData != null) throw store.published.otherData(name, otherData, data);
+    /** Loads its data. */
+    void load() {
+        String here = DataIdentity.of(setup);
+        loaded.put(source(setup), here);
+        if (reused == 0 || DataIdentity.matches(data, here)) data = here;
     }
 
-    /** Loads its data, and rejects them if they differ from those of these cells' published runs. */
-    void load(List<PublishedCell> published) {
-        String here = DataIdentity.of(setup);
-        for (PublishedCell other : published)
-            if (!DataIdentity.matches(other.data, here) && source(other.setup).equals(source(setup)))
-                throw store.published.otherData(other.name, other.data, here);
-        data = here;
+    /** Loads the data of the cells whose published runs disagree about them. */
+    static void loadIfDisputed(Stream<PublishedCell> cells) {
+        Map<Object, String> first = new HashMap<>();
+        cells.filter(cell -> cell.reused > 0).forEach(cell -> {
+            String checksum = DataIdentity.checksum(cell.data);
+            if (!first.computeIfAbsent(source(cell.setup), any -> checksum).equals(checksum)) cell.load();
+        });
+    }
+
+    /** Whether it has taken published runs whose data have turned out to be others than those here. */
+    boolean hasOtherData() {
+        String here = reused == 0 || loaded.isEmpty() ? null : loaded.get(source(setup));
+        return here != null && !DataIdentity.matches(data, here);
     }
 }

@@ -41,20 +41,25 @@ public final class SweepTrials {
     public SweepTrials(SweepPlan plan, ReuseCheck check) {
         this.plan = plan;
         store = new RunStore(plan.places(), check);
-        cells = plan.cells().stream().map(cell -> new Cell(plan, cell, store)).toList();
+        cells = checkedCells(new HashMap<>());
         cells.forEach(cell -> cell.scores.beforeTarget = this::find);
         whole = Pivot.of(plan.factors(), cells.stream().map(cell -> cell.scores).toList());
         trials = new Trials(cells, store, plan.places().cluster());
         whole.table(); // rejects equal names
 
-        List<PublishedCell> published = cells.stream()
-                .map(cell -> cell.published)
-                .filter(cell -> cell.reused > 0)
-                .toList();
-        cells.forEach(cell -> cell.check(published));
         WarningLog log = new WarningLog();
         cells.forEach(cell -> cell.warnTo(log));
         UnusedExamples.print(cells.stream().flatMap(Cell::firstSetup));
+    }
+
+    /** Published runs are taken before any data are loaded, so the cells are made again if these turn out to be others. */
+    private List<Cell> checkedCells(Map<Object, String> loaded) {
+        List<Cell> made = plan.cells().stream()
+                .map(cell -> new Cell(plan, cell, store, loaded))
+                .toList();
+        made.forEach(Cell::check);
+        PublishedCell.loadIfDisputed(made.stream().map(cell -> cell.published));
+        return made.stream().anyMatch(cell -> cell.published.hasOtherData()) ? checkedCells(loaded) : made;
     }
 
     /** Does the missing runs, until an interrupt. */

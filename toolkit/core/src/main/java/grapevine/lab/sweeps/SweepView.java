@@ -302,7 +302,8 @@ public final class SweepView {
         requireBegun();
         List<PublishedRuns.Entry> entries = trials.entries(curves);
         entries.forEach(entry -> entry.requireKey("csv(path) writes the measurements of any run"));
-        PublishedRuns.write(entries, path);
+        if (trials.store.published.hasRead(path)) PublishedRuns.addTo("publish(path)", path, entries);
+        else PublishedRuns.write(entries, path);
     }
 
     private String tunedMetric() {

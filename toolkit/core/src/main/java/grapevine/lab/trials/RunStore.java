@@ -1,18 +1,21 @@
 package grapevine.lab.trials;
 
 import grapevine.base.Notice;
-import grapevine.lab.formats.Corrections;
+import grapevine.base.files.WritablePlace;
 import grapevine.lab.keys.StoredKey;
 import grapevine.lab.store.PublishedRuns;
 import grapevine.lab.store.ReuseCheck;
 import grapevine.lab.store.RunResult;
 import grapevine.lab.store.SavedRuns;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The results that need no computing: those in the file of {@code saveTo}, to which it adds new ones, and the published ones
@@ -23,7 +26,7 @@ public final class RunStore {
     private final SavedRuns saved;
     private final ReuseCheck check;
     private final Set<String> notes = new HashSet<>(); // that were printed
-    private final Set<String> publishedNotes = new LinkedHashSet<>();
+    private final Set<String> waiting = new LinkedHashSet<>();
     private int taken;
 
     /** Reads the file, and fails now if it could not be written later. */
@@ -43,13 +46,11 @@ public final class RunStore {
         Optional<RunResult> found = find(job, key);
         if (found.isPresent()) {
             taken++;
-            noteIfOld(found.get(), saved.file, "delete that file");
             return found.get();
         }
         if (key != null) warnIfUnidentified(key, job);
         RunResult computed = now.get();
         if (computed == null || computed.failed() != null) return computed;
-        noteIfOld(computed, "The folder of answers", "delete it" + (saved.file == null ? "" : " and " + saved.file));
         RunResult run = check.computed(computed);
         if (key == null) return run;
         key = key.after(job::key);
@@ -62,12 +63,8 @@ public final class RunStore {
     public void amend(Job job, RunResult run) {
         if (saved.file == null) return;
         String name = job.key().name();
-        if (saved.get(name).filter(old -> old.seconds() == run.seconds()).isPresent())
+        if (saved.get(name).stream().anyMatch(old -> old.seconds() == run.seconds()))
             saved.put(name, run); // else it is another run
-    }
-
-    private void noteIfOld(RunResult run, Object place, String remedy) {
-        Corrections.note(run.revision(), place, remedy).filter(notes::add).ifPresent(Notice.OLD_FILE::print);
     }
 
     private void warnIfUnidentified(StoredKey key, Job job) {
@@ -82,18 +79,31 @@ public final class RunStore {
     /** The run, unless it is missing or the check objects to it. One under an old name is saved under its key too. */
     private Optional<RunResult> find(Job job, StoredKey key) {
         if (key == null || saved.isEmpty()) return Optional.empty();
-        Optional<RunResult> own = saved.get(key.name());
-        if (own.isPresent()) return checked(job, key, own.get(), false);
-        Optional<RunResult> old = saved.oldName(key)
-                .flatMap(found -> checked(job, key, saved.get(found.name()).orElseThrow(), found.coversLess()));
+        List<RunResult> own = saved.get(key.name());
+        if (!own.isEmpty()) return checked(job, key, own, false);
+        Optional<RunResult> old =
+                saved.oldName(key).flatMap(found -> checked(job, key, saved.get(found.name()), found.coversLess()));
         if (Files.isWritable(saved.file)) old.ifPresent(run -> saved.put(key.name(), run));
         return old;
     }
 
-    private Optional<RunResult> checked(Job job, StoredKey key, RunResult run, boolean coversLess) {
-        Optional<ReuseCheck.Objection> objection = check.objection(job, key.pieces(), coversLess, run);
-        objection.map(found -> found.note(saved.file)).filter(notes::add).ifPresent(Notice.REUSE::print);
-        return objection.isEmpty() ? Optional.of(run) : Optional.empty();
+    /** The first of some runs that holds; if none does, a note says why. */
+    private Optional<RunResult> checked(Job job, StoredKey key, List<RunResult> runs, boolean coversLess) {
+        List<String> objections = new ArrayList<>();
+        for (RunResult run : runs) {
+            Optional<ReuseCheck.Objection> objection = ReuseCheck.outdated(run.revision(), job.setup())
+                    .or(() -> check.objection(job, key.pieces(), coversLess, run));
+            if (objection.isEmpty()) return Optional.of(run);
+            objections.add(objection.get().note(saved.file));
+        }
+        note(objections.getFirst());
+        printNotes();
+        return Optional.empty();
+    }
+
+    /** Rejects a file that could not take the runs which it lacks. */
+    void requireWritable(Stream<Job> needed) {
+        if (saved.file != null && needed.anyMatch(job -> !has(job))) WritablePlace.require("saveTo(path)", saved.file);
     }
 
     /** How many runs were found in the file. */
@@ -116,13 +126,13 @@ public final class RunStore {
         return published.objection(check, job, job.publishedKey(), entry);
     }
 
-    /** Keeps a note on published runs for {@link #printNotes}. */
+    /** Keeps a note on stored runs for {@link #printNotes}. */
     public void note(String note) {
-        publishedNotes.add(note);
+        waiting.add(note);
     }
 
-    /** Prints each note on published runs once. */
+    /** Prints each note on stored runs once. */
     public void printNotes() {
-        publishedNotes.stream().filter(notes::add).forEach(Notice.REUSE::print);
+        waiting.stream().filter(notes::add).forEach(Notice.REUSE::print);
     }
 }

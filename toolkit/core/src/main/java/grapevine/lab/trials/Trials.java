@@ -54,6 +54,7 @@ public final class Trials {
 
     /** Does the missing runs, until an interrupt, and saves them. */
     public void run(Progress progress) {
+        store.requireWritable(groups.stream().flatMap(group -> group.waiting().stream()));
         try {
             if (cluster == null) here(progress);
             else cluster.run(new Ready(), (k, answer) -> take(sent.get(k), answer, progress));

@@ -44,7 +44,7 @@ class DamagedResultsTest {
     /** The file after it was read and written again. */
     private String reread(String text, String charset) throws IOException {
         Path file = Files.writeString(folder.resolve("saved.csv"), text, Charset.forName(charset));
-        PublishedRuns.addTo(file, List.of());
+        PublishedRuns.addTo("publish(path)", file, List.of());
         return Files.readString(file);
     }
 

@@ -1,0 +1,144 @@
+package grapevine.lab.migration;
+
+import grapevine.algorithms.Bristle;
+import grapevine.algorithms.FedGela;
+import grapevine.algorithms.Kafal;
+import grapevine.base.Records;
+import grapevine.base.Shares;
+import grapevine.channel.RandomK;
+import grapevine.channel.TopK;
+import grapevine.core.LocalParameters;
+import grapevine.data.HeldOut;
+import grapevine.graph.EasyClientsFirst;
+import grapevine.graph.SamplingProtocol;
+import grapevine.graph.Topology;
+import grapevine.lab.code.CellCode;
+import grapevine.lab.code.CodeHash;
+import grapevine.lab.setup.FromData;
+import grapevine.lab.setup.Given;
+import grapevine.lab.setup.OwnBlocks;
+import grapevine.lab.setup.Setup;
+import grapevine.schedules.Curriculum;
+import grapevine.simulation.cost.LinkSpeeds;
+import grapevine.simulation.plan.RunPlan;
+import grapevine.tasks.models.TextEncoder;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** What a {@link CorrectedRule} asks of an experiment. No answer loads data, since published runs need none. */
+final class RuleConcerns {
+    private static final int COUNTS = 1000; // that are tried with a share
+
+    private RuleConcerns() {}
+
+    /** A setting and all its parts. */
+    static Stream<Object> within(Object value) {
+        if (value instanceof Optional<?> perhaps) return perhaps.stream().flatMap(RuleConcerns::within);
+        if (value instanceof List<?> list) return list.stream().flatMap(RuleConcerns::within);
+        if (!(value instanceof Record made) || made instanceof Given || made instanceof Topology)
+            return Stream.ofNullable(value);
+        return Stream.concat(
+                Stream.of(made), Records.components(made).values().stream().flatMap(RuleConcerns::within));
+    }
+
+    static boolean has(Setup setup, Class<?>... types) {
+        return within(setup).anyMatch(part -> Stream.of(types).anyMatch(type -> type.isInstance(part)));
+    }
+
+    static boolean is(Setup setup, Class<?>... algorithms) {
+        return Stream.of(algorithms).anyMatch(type -> type.isInstance(setup.algorithm()));
+    }
+
+    static boolean isOwn(Setup setup) {
+        return !RunPlan.isShipped(setup.algorithm());
+    }
+
+    static boolean isShipped(Object part) {
+        return part instanceof Record && CodeHash.isToolkit(part.getClass());
+    }
+
+    /** Only the code of cells is searched for that call. */
+    static boolean mayPull(Setup setup) {
+        return !CodeHash.isFromCell(setup.algorithm())
+                || CellCode.mayCall(setup.algorithm().getClass(), "grapevine/core/NamedMessage.pull");
+    }
+
+    static boolean trainsWith(Setup setup, Class<?> option) {
+        return setup.training().trainWith().stream().anyMatch(option::isInstance);
+    }
+
+    static boolean compresses(Setup setup) {
+        return setup.channel().compress() != null;
+    }
+
+    static boolean isLate(Setup setup) {
+        return setup.lateness() != null || setup.channel().reorder() > 0;
+    }
+
+    static boolean dropsUploads(Setup setup) {
+        return setup.served() && setup.channel().drop() > 0;
+    }
+
+    static boolean hasUnequalActivity(Setup setup) {
+        boolean regular =
+                setup.topology().neighbors().stream().map(List::size).distinct().count() == 1;
+        return !regular || setup.graphs() != null || !setup.availability().full();
+    }
+
+    static boolean hasOneBandwidthAtServer(Setup setup) {
+        LinkSpeeds speeds = new LinkSpeeds(setup.channel());
+        return setup.served()
+                && speeds.limited()
+                && !speeds.separate()
+                && !(setup.graphs() instanceof SamplingProtocol);
+    }
+
+    /** Whether floating point misses a whole number that is a share of a count. */
+    static boolean hasInexactShare(Setup setup) {
+        return within(setup).anyMatch(part -> switch (part) {
+            case TopK top -> isInexact(top.fraction());
+            case RandomK some -> isInexact(some.fraction());
+            case HeldOut held -> isInexact(held.share());
+            case FromData data -> isInexact(data.validation());
+            default -> part instanceof Curriculum || part instanceof EasyClientsFirst;
+        });
+    }
+
+    private static boolean isInexact(double share) {
+        return IntStream.rangeClosed(1, COUNTS).anyMatch(n -> Math.ceil(share * n) != Shares.ceil(share, n));
+    }
+
+    /** Whether the name of a model has one of these words. */
+    static boolean names(Setup setup, String words) {
+        Pattern pattern = Pattern.compile(words, Pattern.CASE_INSENSITIVE);
+        return setup.learning() instanceof FromData data
+                && within(List.of(Optional.ofNullable(data.model()), Optional.ofNullable(data.startFrom())))
+                        .anyMatch(part -> part instanceof String name
+                                && pattern.matcher(name).find());
+    }
+
+    static boolean hasOwnModel(Setup setup) {
+        return setup.learning() instanceof FromData data
+                && data.model() != null
+                && !(data.model() instanceof FromData.Named);
+    }
+
+    /** The blocks of a cell's model are built to find out; others may need a download. */
+    static boolean mayNormaliseBatches(Setup setup) {
+        if (!(setup.learning() instanceof FromData data && data.model() instanceof FromData.Own own))
+            return hasOwnModel(setup) || names(setup, "BatchNorm");
+        if (!CodeHash.isFromCell(own.block())) return !(own.block() instanceof TextEncoder);
+        return OwnBlocks.normaliseBatches(own);
+    }
+
+    static boolean namesLayersOfOwnModel(Setup setup) {
+        return setup.learning() instanceof FromData data
+                && data.model() instanceof FromData.Own
+                && (isOwn(setup)
+                        || is(setup, Bristle.class, FedGela.class, Kafal.class)
+                        || trainsWith(setup, LocalParameters.class));
+    }
+}

@@ -1,0 +1,132 @@
+package grapevine;
+
+import static grapevine.fixtures.StandardError.warningsOf;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import grapevine.core.Subject;
+import grapevine.data.Csv;
+import grapevine.fixtures.NotebookCells;
+import grapevine.lab.code.Text;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A run whose data or code have changed opens with what its file holds, and goes on only as a fork. */
+class ChangedInputsTest {
+    @TempDir
+    Path folder;
+
+    private static String refusal(Executable call) {
+        return assertThrows(IllegalStateException.class, call).getMessage();
+    }
+
+    /** Its labels are coin flips, which 40 features let a model learn by heart. */
+    private Path coins(UnaryOperator<List<String>> edit) throws IOException {
+        Random random = new Random(0);
+        List<String> rows = new ArrayList<>();
+        for (int row = 0; row < 30; row++)
+            rows.add(random.doubles(40).mapToObj(x -> x + ",").collect(Collectors.joining())
+                    + (random.nextBoolean() ? "a" : "b"));
+        String header = IntStream.range(0, 40).mapToObj(k -> "f" + k + ",").collect(Collectors.joining()) + "label\n";
+        return Files.writeString(folder.resolve("coins.csv"), header + String.join("\n", edit.apply(rows)));
+    }
+
+    private Run saved(Path file) throws IOException {
+        return Experiment.complete(2)
+                .data(new Csv(coins(rows -> rows), "label"))
+                .model("softmax")
+                .evaluateEvery(10)
+                .run(23)
+                .save(file);
+    }
+
+    private static void assertWhole(Run saved, Run resumed) {
+        assertArrayEquals(saved.models(), resumed.models());
+        assertEquals(saved.table().toString(), resumed.table().toString());
+        assertEquals(saved.value("loss"), resumed.value("loss"));
+    }
+
+    @Test
+    void aRunOnASortedFileShowsItsOwnScoresAndOnlyAForkGoesOn() throws IOException {
+        Path file = folder.resolve("coins.run");
+        try (Run saved = saved(file)) {
+            coins(List::reversed);
+            Run resumed = Run.resume(file);
+            assertWhole(saved, resumed);
+            assertEquals(
+                    "a further round needs the data with which " + file + " was saved, got other data; run.fork(e -> e)"
+                            + " goes on with these data, and may test on rows that it has trained on",
+                    refusal(() -> resumed.run(1)));
+            for (Executable call : List.<Executable>of(
+                    resumed::scores, resumed::model, () -> resumed.save(file), () -> resumed.until(99.0)))
+                assertTrue(refusal(call).contains("needs the data with which"));
+            Run fork = resumed.fork(e -> e).run(2).save(folder.resolve("fork.run"));
+            assertEquals(
+                    List.of(new Subject.Change(23, "other data")),
+                    fork.history().subject().changes());
+            assertEquals(26, Run.resume(folder.resolve("fork.run")).run(1).rounds());
+            coins(rows -> rows);
+            assertArrayEquals(saved.run(1).models(), Run.resume(file).run(1).models());
+        }
+    }
+
+    @Test
+    void aRunOpensAlthoughItsTableHasGainedAClass() throws IOException {
+        Path file = folder.resolve("coins.run");
+        try (Run saved = saved(file)) {
+            coins(rows -> IntStream.range(0, rows.size())
+                    .mapToObj(k -> k % 3 == 0 ? rows.get(k).replaceAll(".$", "c") : rows.get(k))
+                    .toList());
+            try (Run resumed = Run.resume(file)) {
+                assertWhole(saved, resumed);
+                assertTrue(refusal(() -> resumed.fork(e -> e)).contains("since its saved state no longer fits"));
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void anEditThatActsOnlyInLaterRoundsIsRefusedButAnotherStatementIsNot() throws IOException {
+        String file = Text.of(folder.resolve("metric.run"));
+        String line = "Experiment.ring(4).consensusOnly().evaluateEvery(1)"
+                + ".metric(Metric.of(\"m\", now -> now.context().round() <= 2 ? 1 : late))";
+        try (NotebookCells cells = new NotebookCells()) {
+            cells.run("int late = 1; " + line + ".run(2).save(" + file + ");");
+            String resume = line + ".resume(" + file + ")";
+            assertEquals(List.of(), warningsOf(() -> cells.run(resume + ".run(2);")));
+            Run edited = cells.value(Run.class, resume.replace("late", "100"));
+            cells.run("late = 100;");
+            for (Run run : List.of(edited, cells.value(Run.class, resume))) {
+                assertTrue(refusal(() -> run.run(2)).endsWith("run.fork(e -> e) goes on with this code"));
+                assertEquals(1, run.value("m"));
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void moreRoundsInTheStatementOfALambdaGoOnFromItsCheckpoint() throws IOException {
+        String cell = "Experiment.ring(4).consensusOnly().metric(Metric.of(\"m\", now -> 1)).checkpointEvery(10, "
+                + Text.of(folder.resolve("long.run")) + ").run(20)";
+        try (NotebookCells cells = new NotebookCells()) {
+            cells.run(cell + ";");
+            assertEquals(
+                    20,
+                    Insides.of(cells.value(Run.class, cell.replace("run(20)", "run(30)")))
+                            .skipped());
+        }
+    }
+}
