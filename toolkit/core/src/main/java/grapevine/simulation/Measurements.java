@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** Measures the clients of a run between two rounds, and keeps the history and the time that the run has taken. */
 final class Measurements {
@@ -35,6 +36,7 @@ final class Measurements {
     private AppendOnlyList<Measurement> history = new AppendOnlyList<>();
     private Measurement latest; // null until it is asked for
     private Measurement full; // the same for all clients, on the whole test set
+    private UnaryOperator<String> refusal; // of anything new, by what it needs; null: all is possible
     double seconds; // of all rounds
     double testingSeconds, otherSeconds; // since the simulation was created
 
@@ -90,6 +92,20 @@ final class Measurements {
         history = new AppendOnlyList<>();
         rows.forEach(history::add);
         forgetLatest();
+    }
+
+    /** From now on, it has only its history, and refuses to measure. */
+    void freeze(UnaryOperator<String> reason) {
+        refusal = reason;
+        latest = hasCurrent() ? history.last() : null;
+    }
+
+    boolean isFrozen() {
+        return refusal != null;
+    }
+
+    void requireUnfrozen(String what) {
+        if (isFrozen()) throw new IllegalStateException(refusal.apply(what));
     }
 
     Measurement latest() {
@@ -164,6 +180,7 @@ final class Measurements {
     }
 
     Map<String, double[]> measure(List<Metric> metrics, Purpose purpose) {
+        requireUnfrozen("a new measurement");
         Map<String, double[]> values = new LinkedHashMap<>();
         execution.reading(scope -> {
             draws.lend(scope);
@@ -199,12 +216,13 @@ final class Measurements {
     }
 
     History history() {
-        return hasCurrent() ? recorded() : new History(history.copyWith(latest()), chosen.subject());
+        return hasCurrent() || isFrozen() ? recorded() : new History(history.copyWith(latest()), chosen.subject());
     }
 
     void markFork(Measurements other) {
-        Measurement theirs =
-                other.hasCurrent() && !other.outdated(other.history.last()) ? other.history.last() : other.latest();
+        Measurement theirs = other.hasCurrent() && !other.outdated(other.history.last())
+                ? other.history.last()
+                : (other.isFrozen() ? this : other).latest();
         endHistoryWith(theirs); // which says who has crashed
         Map<String, double[]> values = new LinkedHashMap<>(theirs.values());
         latest().values().forEach(values::putIfAbsent);
