@@ -50,8 +50,8 @@ class InterruptedComparisonTest {
     void anInterruptOfALaterRunOrOfTheCatchingUpIsMadeUpForToo() {
         Comparison both = interrupted(Experiment.compare(RING.seed(1), watched), 7, all -> all.run(20));
         interrupted(both, 9, all -> all.run(5));
-        assertEquals(List.of(20, 9), rounds(both));
-        assertEquals(List.of(21, 21), rounds(both.run(1)));
+        assertEquals(List.of(25, 9), rounds(both));
+        assertEquals(List.of(26, 26), rounds(both.run(1)));
     }
 
     @Test

@@ -167,7 +167,7 @@ class ManyClientsTest {
             int next = 0; // the sample keeps the order of the clients
             for (int i = 0; i < all.length && next < sample.length; i++) if (all[i] == sample[next]) next++;
             assertEquals(100, next);
-            assertTrue(run.chart().toString().contains("sample of 100 clients"), run.chart()::toString);
+            assertTrue(run.chart().json().contains("sample of 100 clients"), run.chart()::toString);
             Matcher named = Pattern.compile("client (\\d+), accuracy ([\\d.]+)")
                     .matcher(run.pictures(1).toString());
             double[] best = Arrays.stream(all).sorted().toArray();
@@ -179,7 +179,7 @@ class ManyClientsTest {
         }
         try (Run run = many.topology(Topology.ring(100)).run(0)) {
             assertEquals(100, run.history().last().values().get("accuracy").length);
-            assertFalse(run.chart().toString().contains("tested"));
+            assertFalse(run.chart().json().contains("sample of"));
         }
     }
 

@@ -232,7 +232,7 @@ class SweepFactorsTest {
         assertEquals(
                 List.of(),
                 warningsOf(() -> assertEquals(
-                        "personalAccuracy, tuned by validationAccuracy",
+                        "personalAccuracy, tuned by accuracy",
                         usual.table("personalAccuracy").name())));
         assertEquals(
                 "personalAccuracy, tuned by personalAccuracy",

@@ -8,9 +8,9 @@ import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.evaluation.TestSample;
 import grapevine.core.measures.CrashedClients;
-import grapevine.core.measures.MetricTable;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -140,11 +140,14 @@ public final class Words {
 
     /** Adds to the subtitle on which samples these metrics were measured; by run, if the runs differ in that. */
     public static void noteTestSamples(ObjectNode layout, Map<String, History> runs, String... metrics) {
-        String metric =
-                Stream.of(metrics).filter(MetricTable::readsTestSet).findFirst().orElse(metrics[0]);
+
         Map<String, List<String>> names = new LinkedHashMap<>();
         MissingSeeds.shown(runs).forEach((name, run) -> names.computeIfAbsent(
-                        TestSample.words(run.last(), metric), words -> new ArrayList<>())
+                        Stream.of(metrics)
+                                .map(metric -> TestSample.words(run.last(), metric))
+                                .max(Comparator.comparingInt(String::length))
+                                .orElseThrow(),
+                        words -> new ArrayList<>())
                 .add(name));
         names.forEach((words, some) -> {
             if (words.isEmpty()) return;
