@@ -209,13 +209,13 @@ class PhotosTest {
 
     @Test
     void anExportedModelGetsItsOwnSize() {
-        Exported model = new Exported(ExportedFixtures.file("sigmoid-classes"));
+        Exported model = new Exported(ExportedFixtures.file("cnn"));
         try (Run run = Experiment.complete(2)
-                .data(new FirstExamples(photos, 8, 2))
+                .data(new FirstExamples(photos.gray(true), 8, 2))
                 .model(model)
                 .batch(2)
                 .run(1)) {
-            assertEquals(3 * 16 * 16, run.model().encode(photo)[0].length);
+            assertEquals(28 * 28, run.model().encode(photo)[0].length);
         }
     }
 
