@@ -150,15 +150,15 @@ class ClaimElsewhereTest {
     }
 
     @Test
-    void publishedRunsOfOtherDataAreRefused() throws IOException {
+    void publishedRunsOfOtherDataAreComputedAgain() throws IOException {
         Path file = folder.resolve("runs.csv"), table = folder.resolve("table.csv");
         Files.writeString(table, rows(60));
         claim(RING.data(new Csv(table, "label"))).untuned().run().publish(file);
         Files.writeString(table, rows(70));
-        Claim changed = claim(RING.data(new Csv(table, "label"))).untuned().reuse(file);
-        String refusal =
-                assertThrows(IllegalArgumentException.class, changed::run).getMessage();
-        assertTrue(refusal.startsWith("reuse(path) needs the data that gossip was saved with, checksum"), refusal);
+        Claim changed = claim(RING.data(new Csv(table, "label"))).untuned();
+        assertArrayEquals(
+                changed.run().values(Judgement.Role.SYSTEM),
+                changed.reuse(file).run().values(Judgement.Role.SYSTEM));
     }
 
     private static String rows(int count) {

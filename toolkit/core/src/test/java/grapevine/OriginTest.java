@@ -14,7 +14,6 @@ import grapevine.algorithms.GossipSgd;
 import grapevine.algorithms.KlAdam;
 import grapevine.charts.Chart;
 import grapevine.charts.render.PictureText;
-import grapevine.core.Engines;
 import grapevine.data.Csv;
 import grapevine.data.Digits;
 import grapevine.data.LibSvm;
@@ -138,17 +137,19 @@ class OriginTest {
     }
 
     @Test
-    void anotherVersionIsNamed() throws IOException {
+    void otherVersionsAndDataAreNamedOnlyIfTheNumbersDiffer() throws IOException {
         saved(SMALL);
-        Path other = changed(text -> text.replaceAll("\"(Grapevine|Java|PyTorch)\":\"[^\"]+", "\"$1\":\"0.9"));
+        String here = SMALL.setup().learning().checksum();
+        UnaryOperator<String> elsewhere =
+                text -> text.replace(here, "abc").replaceAll("\"(Java)\":\"[^\"]+", "\"$1\":\"9");
+        Path same = changed(elsewhere);
+        assertEquals("All 7 final numbers equal the picture's.", notes(() -> Run.from(same)
+                .close()));
+        Path other = changed(text -> elsewhere.apply(text).replace("\"learningRate\":0.1", "\"learningRate\":0.2"));
         assertEquals(
-                List.of(
-                        "The picture was made with Grapevine 0.9; this is Grapevine " + Version.CURRENT + ".",
-                        "The picture was made with Java 0.9; this is Java "
-                                + Runtime.version().feature() + ".",
-                        "The picture was made with PyTorch 0.9; this is PyTorch " + Engines.version("PyTorch") + ".",
-                        "All 7 final numbers equal the picture's."),
-                notes(() -> Run.from(other).close()).lines().toList());
+                "The picture was made with Java 9 instead of "
+                        + Runtime.version().feature() + ", and with data of the checksum abc instead of " + here + ".",
+                notes(() -> Run.from(other).close()).lines().toList().getLast());
     }
 
     @Test
@@ -201,7 +202,7 @@ class OriginTest {
 
     @Test
     @Tag("slow")
-    void everyKindOfPictureFromAnotherSystemAgreesUpToRoundingAndNamesBoth() throws IOException {
+    void everyKindOfPictureFromAnotherSystemAgreesUpToRounding() throws IOException {
         saved(SMALL);
         assertAgrees(7, picture -> Run.from(picture).close());
         try (Comparison both =
@@ -218,9 +219,7 @@ class OriginTest {
                 .matcher(text.replace(Platform.CURRENT, "Windows 11 (amd64)"))
                 .replaceAll(loss -> "" + Double.parseDouble(loss.group()) * (1 + 1e-7)));
         assertEquals(
-                List.of(
-                        "All " + numbers + " final numbers agree with the picture's up to rounding.",
-                        "The picture was made on Windows 11 (amd64); this is " + Platform.CURRENT + "."),
+                List.of("All " + numbers + " final numbers agree with the picture's up to rounding."),
                 notes(() -> repeat.accept(other)).lines().toList());
     }
 
@@ -241,15 +240,6 @@ class OriginTest {
         Path other = changed(change);
         String said = notes(() -> Run.from(other).close());
         assertTrue(said.startsWith("The repetition differs in ") && said.contains("  " + metric + ": "), said);
-    }
-
-    @Test
-    void builtInDataThatComeOutDifferentlyAreReported() throws IOException {
-        saved(SMALL);
-        String here = SMALL.setup().learning().checksum();
-        Path other = changed(text -> text.replace(here, "abc"));
-        assertTrue(notes(() -> Run.from(other).close())
-                .startsWith("The picture was made with data of the checksum abc; here it is " + here));
     }
 
     private Path csv(String name, int shift) throws IOException {

@@ -9,11 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import grapevine.base.files.UserCache;
 import grapevine.fixtures.NotebookCells;
 import grapevine.lab.code.Text;
+import grapevine.lab.verify.Verification;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.AfterEach;
@@ -53,6 +55,11 @@ class PaperNumbersTest {
         double[][] numbers = cells.value(double[][].class, call.replace("-> {", "-> {" + COUNT));
         assertEquals(computed ? 1 : 0, NotebookCells.CALLS.get(), call);
         return numbers;
+    }
+
+    @SuppressWarnings("unchecked")
+    private static Supplier<double[][]> cast(Supplier<?> code) {
+        return (Supplier<double[][]>) code;
     }
 
     private List<Path> files() throws IOException {
@@ -95,6 +102,22 @@ class PaperNumbersTest {
         numbers(true, call);
         assertEquals("[[1, 2],", Files.readString(Path.of(file + ".kept", "1-unknown")));
         assertEquals(3, StoredResults.table(file).rowCount());
+    }
+
+    @Test
+    void verifySkipsSavedNumbersAndRefusesOthers() {
+        String call = "paper.numbers(\"roots\", () -> { return new double[][] {{2}}; })";
+        numbers(true, call);
+        Supplier<?> edited = cells.value(Supplier.class, "(Supplier<double[][]>) () -> new double[0][]");
+        Verification.start(1, 1, false);
+        try {
+            numbers(false, call);
+            assertThrows(IllegalArgumentException.class, () -> new Reproduction(folder, Scale.NOTEBOOK)
+                    .numbers("roots", cast(edited)));
+        } finally {
+            assertEquals(
+                    List.of(1), List.copyOf(Verification.finish(0).skipped().values()));
+        }
     }
 
     @Test

@@ -4,7 +4,6 @@ import static grapevine.fixtures.SmallTasks.refused;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.algorithms.GradientTracking;
@@ -108,6 +107,8 @@ class PublishedSweepTest {
         assertEquals(2, reported.computed());
         assertEquals(2, reported.values("row", "gossip", "loss").length);
         reported.publish(file());
+        assertEquals(0, tuned.reuse(file()).run(2).computed());
+        heldOut.run(2).publish(file());
         assertEquals(tunedAlone.size(), tuned.reuse(file()).run(2).computed());
     }
 
@@ -147,38 +148,10 @@ class PublishedSweepTest {
 
         Sweep more = reused.algorithm("alone", e -> e.algorithm(new LocalOnly()));
         Files.writeString(table, rows(41));
-        String message =
-                assertThrows(IllegalArgumentException.class, () -> more.run(2)).getMessage();
-        assertTrue(
-                message.matches(
-                        "reuse\\(path\\) needs the data that table, gossip was saved with, checksum \\w+, got other"
-                                + " data, checksum \\w+; restore them, or leave out reuse\\(path\\) to compute all runs"
-                                + " on your data"),
-                message);
+        Results changed = more.run(2);
+        assertEquals(changed.size(), changed.computed());
         Files.writeString(table, rows(40));
         assertEquals(1, more.run(2).computed());
-    }
-
-    @Test
-    void aReproductionOnChangedDataNamesItsOwnRemedy() throws IOException {
-        Path table = Files.writeString(folder.resolve("table.csv"), rows(40)), results = folder.resolve("changed-data");
-        Sweep sweep = Sweep.of(Experiment.ring(3).data(new Csv(table, "label")).model("softmax"))
-                .algorithm("gossip", e -> e)
-                .seeds(0);
-        new Reproduction(results, Scale.NOTEBOOK).run("table", sweep, 2);
-        Files.writeString(table, rows(41));
-        Reproduction paper = new Reproduction(results, Scale.NOTEBOOK);
-        String message = assertThrows(IllegalArgumentException.class, () -> paper.run("table", sweep, 2))
-                .getMessage();
-        Path saved = results.resolve("table.runs.csv");
-        assertTrue(message.startsWith("Reproduction needs the data that gossip was saved with, checksum"), message);
-        assertTrue(
-                message.endsWith("; restore them, or delete " + saved + " to compute all runs on your data"), message);
-        Files.delete(saved);
-        assertEquals(1, paper.run("table", sweep, 2).computed());
-        assertEquals(
-                0,
-                new Reproduction(results, Scale.NOTEBOOK).run("table", sweep, 2).computed());
     }
 
     @Test

@@ -101,12 +101,19 @@ class ReproductionTest {
     }
 
     @Test
-    void savedRunsAreRefusedIfTheUsersFileHasChanged() throws IOException {
-        paper.run("table-1", sweep.rates(0.1), 2);
-        Files.writeString(table, Files.readString(table).replace(",a\n", ",c\n") + "1,1,b\n");
-        String message = assertThrows(IllegalArgumentException.class, () -> paper.run("table-1", sweep.rates(0.1), 2))
-                .getMessage();
-        assertTrue(message.contains("restore them, or delete " + folder.resolve("table-1.runs.csv")), message);
+    void runsOnAChangedFileAreComputedAgainAndThoseOnTheEarlierOneStay() throws IOException {
+        Sweep one = sweep.rates(0.1).seeds(0);
+        String before = Files.readString(table),
+                first = paper.run("table-1", one, 2).table("loss").toString();
+        Files.writeString(table, before + "1,1,b\n");
+        assertEquals(
+                one.run(2).table("loss").toString(),
+                paper.run("table-1", one, 2).table("loss").toString());
+        Files.writeString(table, before);
+        deleteCache();
+        Results again = paper.run("table-1", one, 2);
+        assertEquals(
+                List.of(0, first), List.of(again.computed(), again.table("loss").toString()));
     }
 
     @Test

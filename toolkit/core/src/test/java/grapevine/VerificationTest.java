@@ -124,14 +124,13 @@ class VerificationTest {
         Consumer<Reproduction> notebook = paper -> {
             paper.run("table-1", SWEEP.rates(0.03, 0.1, 0.3), 6);
             paper.run("table-2", SWEEP.algorithm("too fast", e -> e.gossipSgd(1e38)), 6);
-            paper.numbers("roots", () -> new double[][] {{0, Math.sqrt(2)}});
             paper.card().claim("#1", "it learns", "yes", "yes", Verdict.HOLDS).save();
         };
         notebook.accept(paper());
         int tuned = paper().run("table-1", SWEEP.rates(0.03, 0.1, 0.3), 6).size();
         Map<String, String> before = files();
         Report report = verify(notebook);
-        assertEquals(List.of(tuned + 2, 0, 1), counts(report), report.toString());
+        assertEquals(List.of(tuned + 2, 0, 0), counts(report), report.toString());
         assertTrue(
                 report.lines().contains("agrees   table-2.runs.csv, too fast, seed 0, whole, diverged 1 saved, 1 now"));
         assertEquals(before, files());
@@ -409,7 +408,6 @@ class VerificationTest {
                         + "; its file is missing, or its settings or code have changed. Run the notebook to compute them",
                 assertThrows(IllegalArgumentException.class, () -> paper().run("table-1", SWEEP.seeds(0, 1), 6))
                         .getMessage());
-        assertThrows(IllegalArgumentException.class, () -> paper().numbers("more", () -> new double[][] {{1}}));
         assertEquals(before, files());
     }
 

@@ -43,7 +43,7 @@ public final class Checkpointer {
     private final boolean ownCode;
     private String code = "", start = ""; // see RunIdentity
     private String obstacle; // why the code is unknown; null if it is known
-    private boolean toldObstacle, placeChecked;
+    private boolean toldObstacle, toldOutdated, placeChecked;
     private double until = Double.POSITIVE_INFINITY; // see CheckpointSummary
     private int callStart; // the round at which the latest call began
     private int savedRound;
@@ -214,8 +214,11 @@ public final class Checkpointer {
         String call = Saved.call(checkpoint.experiment().getAsJsonObject());
         Optional<Objection> objection =
                 checked.computeIfAbsent(next.get(), first -> ReuseCheck.repeat(this::difference, first, call));
-        if (objection.isPresent()) store.outdate(saved);
-        return objection.isEmpty();
+        if (objection.isEmpty()) return true;
+        store.outdate(saved);
+        if (!toldOutdated) Notice.REUSE.print(objection.get().note(saved.file()));
+        toldOutdated = true;
+        return false;
     }
 
     private Optional<String> difference(FirstRounds stored) {
