@@ -2,6 +2,7 @@ package grapevine;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.Facade;
 import grapevine.base.Facades;
 import grapevine.base.Quoted;
 import grapevine.charts.Chart;
@@ -31,8 +32,7 @@ import tech.tablesaw.api.Table;
  * folder, as under {@code ./lab figures}, figures, tables and the scorecard are also written there, as PDF and LaTeX. {@code ./lab
  * verify} recomputes a sample of what a notebook reads here.
  */
-public final class Reproduction {
-    private final ResultFolder results;
+public final class Reproduction extends Facade<ResultFolder> {
     private final FigureFolder figures; // null: none are written
     private final String suffix; // of the scorecard's name; empty unless this is a supplement
     private final Scorecard card;
@@ -50,7 +50,7 @@ public final class Reproduction {
     }
 
     private Reproduction(ResultFolder results, FigureFolder figures, String suffix) {
-        this.results = results;
+        super(results);
         this.figures = figures;
         this.suffix = suffix;
         card = results.scorecard(suffix, figures);
@@ -71,7 +71,7 @@ public final class Reproduction {
 
     /** The same, with its figures and tables written into this folder. */
     public Reproduction figuresTo(Path target) {
-        return new Reproduction(results, new FigureFolder(Arguments.required("figuresTo", target)), suffix);
+        return new Reproduction(inside(), new FigureFolder(Arguments.required("figuresTo", target)), suffix);
     }
 
     /**
@@ -88,7 +88,7 @@ public final class Reproduction {
                 "supplement(name) needs a name of lower-case letters, digits and dashes, got "
                         + Quoted.of(String.valueOf(name)));
         String ending = "-" + name;
-        return new Reproduction(results, figures == null ? null : figures.sibling(ending), suffix + ending);
+        return new Reproduction(inside(), figures == null ? null : figures.sibling(ending), suffix + ending);
     }
 
     /** The list of the paper's claims, which is kept in the folder. */
@@ -107,7 +107,7 @@ public final class Reproduction {
      * @param name of lower-case letters, digits, dots and dashes, such as {@code table-1}
      */
     public Results run(String name, Sweep sweep, int rounds) {
-        return new Results(results.run(name, Facades.inside(Arguments.required("run", sweep)), rounds));
+        return new Results(inside().run(name, Facades.inside(Arguments.required("run", sweep)), rounds));
     }
 
     /**
@@ -118,7 +118,7 @@ public final class Reproduction {
      * <p>Code that {@link Sweep#saveTo} cannot recognise is called every time.
      */
     public double[][] numbers(String name, Supplier<double[][]> compute) {
-        return results.numbers(name, List.of(), compute);
+        return inside().numbers(name, List.of(), compute);
     }
 
     /**
@@ -129,7 +129,7 @@ public final class Reproduction {
      * @param settings experiments, sources of data, numbers or texts
      */
     public double[][] numbers(String name, List<?> settings, Supplier<double[][]> compute) {
-        return results.numbers(name, settings, compute);
+        return inside().numbers(name, settings, compute);
     }
 
     /** Returns the chart, and writes it under the paper's number, such as {@code Figure S1}. Its {@link Chart#caption} is the caption. A notebook has no caption, so the chart that it gets keeps its subtitle. */
@@ -163,6 +163,6 @@ public final class Reproduction {
     /** The folder of its results. */
     @Override
     public String toString() {
-        return "Reproduction with its results in " + results.folder;
+        return "Reproduction with its results in " + inside().folder;
     }
 }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import grapevine.core.Subject;
 import grapevine.data.Csv;
 import grapevine.fixtures.NotebookCells;
+import grapevine.fixtures.Refusals;
 import grapevine.lab.code.Text;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -73,6 +74,9 @@ class ChangedInputsTest {
             for (Executable call : List.<Executable>of(
                     resumed::scores, resumed::model, () -> resumed.save(file), () -> resumed.until(99.0)))
                 assertTrue(refusal(call).contains("needs the data with which"));
+            Path picture = folder.resolve("coins.svg");
+            resumed.chart().save(picture);
+            assertTrue(Refusals.refusal(() -> Run.from(picture)).contains("needs data with the checksum"));
             Run fork = resumed.fork(e -> e).run(2).save(folder.resolve("fork.run"));
             assertEquals(
                     List.of(new Subject.Change(23, "other data")),

@@ -252,9 +252,7 @@ class CheckpointRerunTest {
                 () -> assertGoesOn(0, pair.get().run(20), saving(pair.get()).run(20)));
         Files.writeString(table, rows + "0.65,b\n");
         Run.resume(file()).fork(this::saving).run(10);
-        assertSays(
-                "of another experiment",
-                () -> assertGoesOn(0, pair.get().run(40), saving(pair.get()).run(40)));
+        assertGoesOn(0, pair.get().run(40), saving(pair.get()).run(40));
     }
 
     @Test

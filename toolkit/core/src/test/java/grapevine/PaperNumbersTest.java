@@ -82,6 +82,14 @@ class PaperNumbersTest {
     }
 
     @Test
+    void aMethodThatAsksThePaperKeepsItsNumbers() {
+        cells.run("double[][] one() { return paper.numbers(\"one\", () -> {" + COUNT
+                + "return new double[][] {{1}}; }); }");
+        numbers(true, "one()");
+        numbers(false, "one()");
+    }
+
+    @Test
     void aSettingAndAnEditedTableCount() throws IOException {
         Path table = Files.writeString(root.resolve("t.csv"), "x,y\n1,a\n2,b\n3,a\n4,b\n5,a\n6,b\n");
         cells.run("Source data = new Csv(" + Text.of(table) + ", \"y\");");

@@ -186,12 +186,13 @@ final class RunFile {
     }
 
     private static void freeze(Runner run, Checkpoint saved, ChangedInputs changed) {
+        JsonObject json = saved.experiment().getAsJsonObject();
         try {
             run.loop.restore(saved);
-            run.freeze(changed);
+            run.freeze(changed, json);
         } catch (IllegalArgumentException unfit) {
             run.loop.restoreToRead(saved);
-            run.freeze(Change.of(changed, ChangedInputs::obstacle).to("its saved state no longer fits"));
+            run.freeze(Change.of(changed, ChangedInputs::obstacle).to("its saved state no longer fits"), json);
         }
     }
 

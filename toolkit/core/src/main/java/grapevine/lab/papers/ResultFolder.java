@@ -13,6 +13,7 @@ import grapevine.checkpoint.parts.KeptCopies;
 import grapevine.data.Source;
 import grapevine.lab.code.CodeHash;
 import grapevine.lab.code.CodeHash.Fingerprint;
+import grapevine.lab.code.Identified;
 import grapevine.lab.formats.Corrections;
 import grapevine.lab.keys.StoredKey;
 import grapevine.lab.report.FigureFolder;
@@ -47,7 +48,7 @@ import java.util.stream.Stream;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /** The inside of a {@code Reproduction}: saved runs and numbers, which are computed only if they are missing. */
-public final class ResultFolder {
+public final class ResultFolder implements Identified {
 
     public static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9.-]{0,80}");
 
@@ -91,6 +92,12 @@ public final class ResultFolder {
         } catch (IOException e) {
             throw new UncheckedIOException("Reproduction needs a temporary folder, got " + e, e);
         }
+    }
+
+    /** What it gives does not depend on where it keeps its results. */
+    @Override
+    public Object identity() {
+        return "results";
     }
 
     /** A verification or an estimate works on a copy of the card. */

@@ -68,7 +68,7 @@ public final class Runner implements AutoCloseable {
     public final Setup setup;
     public final Lineage lineage;
     public final Simulation<?> loop;
-    public final String data; // their checksum
+    public String data; // the checksum of those with which it has run
     public final String device;
     public final Stopping stopping;
     public final TargetSearch targets;
@@ -143,8 +143,14 @@ public final class Runner implements AutoCloseable {
         }
     }
 
-    /** Refuses all that would compute with other data or code than the run's past. */
-    public void freeze(ChangedInputs changed) {
+    /**
+     * Refuses all that would compute with other data or code than the run's past.
+     *
+     * @param saved its file's settings, whose checksum and hashes its pictures name
+     */
+    public void freeze(ChangedInputs changed, JsonObject saved) {
+        if (changed.data()) data = saved.get(RunInputs.CHECKSUM).getAsString();
+        code = OwnCode.hashesIn(saved.get("chosen"));
         changedInputs = changed;
         loop.freeze(changed::refusal);
     }

@@ -137,19 +137,25 @@ public record OwnCode(Function<String, List<Class<?>>> named, boolean olderVersi
         return SettingsJson.isShipped(made.getClass()) ? within : Stream.concat(Stream.of(made), within);
     }
 
+    /** The hash of each own record in stored settings that has one, by its name. */
+    public static Map<String, String> hashesIn(JsonElement stored) {
+        Map<String, String> hashes = new TreeMap<>();
+        objects(stored)
+                .filter(json -> json.has(SettingsJson.HASH))
+                .forEach(json -> hashes.put(
+                        json.get(SettingsJson.NAME).getAsString(),
+                        json.get(SettingsJson.HASH).getAsString()));
+        return hashes;
+    }
+
     /** The names of the records in stored settings that have other code in a setup. */
     public static List<String> edited(JsonElement stored, Setup setup) {
         List<Class<?>> now =
                 records(setup).<Class<?>>map(Record::getClass).distinct().toList();
-        return objects(stored)
-                .filter(json -> json.has(SettingsJson.HASH))
-                .map(json -> Map.entry(
-                        json.get(SettingsJson.NAME).getAsString(),
-                        json.get(SettingsJson.HASH).getAsString()))
+        return hashesIn(stored).entrySet().stream()
                 .filter(then -> now.stream()
                         .noneMatch(type -> Text.name(type).equals(then.getKey()) && hasHash(type, then.getValue())))
                 .map(Map.Entry::getKey)
-                .distinct()
                 .toList();
     }
 

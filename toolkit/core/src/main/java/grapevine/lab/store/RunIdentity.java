@@ -173,9 +173,8 @@ public record RunIdentity(String settings, String code, String data, int revisio
                 && other.equals(new RunIdentity(settings, code, other.data, revision, start));
     }
 
-    /** What this saved run is to another, in words that follow "200 rounds". */
+    /** What this saved run is to another with its settings, in words that follow "200 rounds". */
     String relation(RunIdentity now) {
-        if (!settings.equals(now.settings)) return "of another experiment";
         if (!DataIdentity.matches(data, now.data)) return "on other data";
         if (revision != now.revision) return "from before a correction of Grapevine";
         if (code.equals(UNKNOWN) || now.code.equals(UNKNOWN)) return "with code that cannot be compared";
