@@ -49,12 +49,33 @@ class Case:
     def refuses(self, words: str) -> bool:
         return words in self.now["result"].get("refusal", "")
 
-    def says(self, words: str) -> bool:
-        return any(words in line for line in self.now["warnings"])
+    def said(self, words: str) -> bool:
+        """Whether the release has warned with these words."""
+        return any(words in line for line in self.before["warnings"])
 
 
+# Words of the refusals that stand where the release warned, or said nothing of a baseline.
+UNUSED = (
+    "got centralized()",
+    "got consensusOnly()",
+    "needs an algorithm that sends messages",
+    "needs an algorithm that calls",
+    "needs an algorithm that adds up",
+    "needs a merge that uses the weights",
+    "needs messages of floating-point numbers",
+    "needs neighbours that mix",
+    "needs clients that compute gradients",
+    "needs damaged messages",
+    "needs clients that leave",
+    "needs examples to draw",
+    "needs a random start",
+    "needs a model that ends in",
+    "needs a model with a hidden layer",
+)
 # What may change a result, and thereby its warnings. The changelog tells users of each.
 CORRECTIONS: dict[str, Callable[[Case], bool]] = {
+    "a choice that conflicts with another or cannot be used is refused": lambda case: any(map(case.refuses, UNUSED)),
+    "an algorithm brings its local steps": lambda case: case.calls("DiLoCo|FedSpeed|CurriculumFedAvg") and case.said("many local steps"),
     "exchanges are computed when they begin": lambda case: case.has("shipped", "pairs", "timed"),
     "active learning scores with the model that it has received": lambda case: case.calls("FederatedActiveLearning"),
     "a message whose kind matters has to declare it": lambda case: case.refuses("needs to know what"),
@@ -87,7 +108,7 @@ CORRECTIONS: dict[str, Callable[[Case], bool]] = {
 }
 # Patterns, and what replaces them in both warnings before these are compared.
 REWORDED: dict[str, str] = {
-    r".*(had no effect|not set the number of steps), since \S+ has called (neither me\.steps|none of local).*": "",
+    r".*(no effect|not set the number of steps|many local steps).*": "",
     r".*(does not say what|mixes several arrays without their kinds|counts too few bytes).*": "",
 }
 

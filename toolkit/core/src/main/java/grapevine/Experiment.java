@@ -43,7 +43,9 @@ import grapevine.graph.GraphSchedule;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
 import grapevine.graph.Weights;
+import grapevine.lab.experiments.ChoiceCheck;
 import grapevine.lab.experiments.ExperimentSettings;
+import grapevine.lab.experiments.Misfits;
 import grapevine.lab.live.LiveRun;
 import grapevine.lab.setup.Arguments;
 import grapevine.lab.setup.FromData;
@@ -55,6 +57,7 @@ import grapevine.lab.setup.Saving;
 import grapevine.lab.setup.Setup;
 import grapevine.lab.setup.StartingWeights;
 import grapevine.lab.tensorboard.RunFolder;
+import grapevine.lab.warnings.WarningLog;
 import grapevine.simulation.Attackers;
 import grapevine.simulation.Observation;
 import grapevine.simulation.Training;
@@ -78,14 +81,13 @@ import java.util.function.UnaryOperator;
  * }</pre>
  *
  * <p>Everything has a default. {@code channel}, {@code availability} and {@code timing} also take a function that
- * changes the current value. Experiments are immutable, so a notebook can branch from any cell. The order of calls
- * matters in three cases: a later value replaces an earlier one of the same setting, data and {@code task} replace each
- * other, and {@link #learningRate} must follow the algorithm. {@code run} rejects incompatible settings before the first
- * round.
+ * changes the current value. Experiments are immutable, so a notebook can branch from any cell. A later value replaces
+ * an earlier one of the same setting; otherwise, the order of calls does not matter. A choice that conflicts with
+ * another, or that the run cannot use, is refused. In a comparison, it needs to apply to only one of the experiments.
  *
  * <p>Defaults: Metropolis weights (column-stochastic for one-way links), synthetic digits split at random,
  * {@code mlp(64)} ({@code uNet} for masks, {@code mlp(64, 64)} for numeric targets), {@link GossipSgd}, batches of 32,
- * one local step, a constant learning rate, measurements after rounds 1, 2, 5 and every tenth, seed 0, a suitable
+ * one local step (20 for algorithms that need them), a constant learning rate, measurements after rounds 1, 2, 5 and every tenth, seed 0, a suitable
  * engine.
  */
 public final class Experiment extends Facade<ExperimentSettings> {
@@ -102,8 +104,8 @@ public final class Experiment extends Facade<ExperimentSettings> {
         return value -> new Experiment(inside().choose(setting).to(value));
     }
 
-    private Experiment withoutChosenRate() {
-        return new Experiment(inside().with(ExperimentSettings::rate).to(null));
+    private Experiment withRate(Algorithm<?> algorithm, double eta) {
+        return new Experiment(inside().algorithm(algorithm, eta));
     }
 
     /** n clients in a circle; see {@link Topology#ring}. */
@@ -143,12 +145,19 @@ public final class Experiment extends Facade<ExperimentSettings> {
 
     /** Several experiments side by side; with equal seeds, they share data, batches and initial models. */
     public static Comparison compare(Experiment... experiments) {
-        return Comparison.of(experiments);
+        Comparison all = Comparison.of(experiments);
+        try {
+            ChoiceCheck.ofGroup(Arrays.stream(experiments).map(Facades::inside).toList(), 0);
+            return all;
+        } catch (RuntimeException refused) {
+            all.close();
+            throw refused;
+        }
     }
 
     /** This experiment with several algorithms side by side. */
     public Comparison compare(Algorithm<?>... algorithms) {
-        return Comparison.of(Arrays.stream(Arguments.required("compare", algorithms))
+        return compare(Arrays.stream(Arguments.required("compare", algorithms))
                 .map(this::algorithm)
                 .toArray(Experiment[]::new));
     }
@@ -338,7 +347,7 @@ public final class Experiment extends Facade<ExperimentSettings> {
     /**
      * Draws the initial weights and biases of dense and convolutional layers as PyTorch does: uniformly in +-1 / sqrt(m),
      * for a unit with m inputs. By default, weights are normal with variance 2 / m, and biases are 0. A layer's own
-     * initializer and {@link #startFrom(Path)} take precedence.
+     * initializer takes precedence.
      */
     public Experiment pyTorchInitialisation() {
         return with(FromData::pyTorchInitialisation).to(true);
@@ -379,8 +388,8 @@ public final class Experiment extends Facade<ExperimentSettings> {
     }
 
     /**
-     * A task without a data set, such as a {@link grapevine.tasks.Quadratic}. Choosing data, a partition or a model
-     * later replaces it, with a warning. The run does not close it.
+     * A task without a data set, such as a {@link grapevine.tasks.Quadratic}. It is refused beside a choice of data, a partition
+     * or a model. The run does not close it.
      */
     public Experiment task(Task task) {
         return with(Setup::learning).to(new OwnTask(Arguments.required("task", task)));
@@ -408,7 +417,7 @@ public final class Experiment extends Facade<ExperimentSettings> {
 
     /** {@link GossipSgd}. */
     public Experiment gossipSgd(double learningRate) {
-        return withoutChosenRate().algorithm(new GossipSgd(learningRate));
+        return withRate(new GossipSgd(learningRate), learningRate);
     }
 
     /** {@link EuclideanAdam} with its default learning rate. */
@@ -418,7 +427,7 @@ public final class Experiment extends Facade<ExperimentSettings> {
 
     /** {@link EuclideanAdam}. */
     public Experiment euclideanAdam(double learningRate) {
-        return withoutChosenRate().algorithm(new EuclideanAdam(learningRate));
+        return withRate(new EuclideanAdam(learningRate), learningRate);
     }
 
     /** {@link KlAdam}, our reading of KL-barycentric consensus, with its default learning rate. */
@@ -428,7 +437,7 @@ public final class Experiment extends Facade<ExperimentSettings> {
 
     /** {@link KlAdam}. */
     public Experiment klAdam(double learningRate) {
-        return withoutChosenRate().algorithm(new KlAdam(learningRate));
+        return withRate(new KlAdam(learningRate), learningRate);
     }
 
     /** How clients merge the models they receive, such as {@code new TrimmedMean(1)}, instead of averaging them. */
@@ -452,9 +461,9 @@ public final class Experiment extends Facade<ExperimentSettings> {
     }
 
     /**
-     * Changes the learning rate, > 0, of the algorithm chosen so far. An algorithm chosen later, also by {@code compare}
-     * or a sweep, uses its own rate, and a warning says so. A call that names a rate, such as {@code klAdam(0.01)},
-     * replaces this one without a warning.
+     * The learning rate, > 0, of the algorithm, also of one that is chosen later. It replaces the rate that the algorithm
+     * had, and a later call that names a rate, such as {@code klAdam(0.01)}, replaces it in turn. A later {@code
+     * algorithm(...)} whose rate is not its default is refused, and so is a sweep that gives all runs other rates.
      */
     public Experiment learningRate(double eta) {
         return new Experiment(inside().learningRate(eta));
@@ -473,7 +482,7 @@ public final class Experiment extends Facade<ExperimentSettings> {
         return with(Training::batch).to(samples);
     }
 
-    /** The number of steps that each client does per round, >= 1; only the last one communicates. */
+    /** The number of steps that each client does per round, >= 1; only the last one communicates. The default is {@link Algorithm#defaultLocalSteps}. */
     public Experiment localSteps(int steps) {
         return with(Training::localSteps).to(steps);
     }
@@ -618,6 +627,7 @@ public final class Experiment extends Facade<ExperimentSettings> {
      * data("spirals")} and other points in the plane, each client shows its examples and its decision regions.
      */
     public Playground play() {
+        ChoiceCheck.ofGroup(List.of(inside()), 0);
         return new Playground(setup());
     }
 
@@ -703,7 +713,14 @@ public final class Experiment extends Facade<ExperimentSettings> {
     }
 
     private Run started(boolean forRounds) {
-        return Run.of(LiveRun.of(inside(), Lineage.NONE, forRounds).announced());
+        LiveRun run = LiveRun.of(inside(), Lineage.NONE, forRounds);
+        try {
+            Misfits.refuse(setup(), run.simulation().task());
+            return Run.of(run.warningTo(new WarningLog().checkedBy(ChoiceCheck.of(List.of(inside()))::observe)));
+        } catch (RuntimeException refused) {
+            run.close();
+            throw refused;
+        }
     }
 
     /** A user's change for the machinery, which is told by null if it gives no experiment. */

@@ -53,7 +53,8 @@ import java.util.stream.Stream;
  * rates the middle one is taken, or the higher of two. One that diverges is never taken; if all do, lower ones are tried.
  *
  * <p>The factor {@code setting} applies before the factor {@code algorithm}, and tuned factors apply last. A factor
- * that never changes a run, or that a tuned one undoes, is refused. Each value of a tuned factor gets its own search
+ * that never changes a run is refused, and so is a choice that no run uses or keeps, such as {@code learningRate(eta)}
+ * under {@link #rates}. Each value of a tuned factor gets its own search
  * for a rate, and the first of equally good values wins. If all rates miss a target, the one that ends nearest to it
  * wins, with a warning.
  */
@@ -270,7 +271,7 @@ public final class Sweep extends Facade<SweepSettings> {
         return more(Factor.ALGORITHM, name, change);
     }
 
-    /** The grid of learning rates, shared by all algorithms; without it, each keeps its own. */
+    /** The grid of learning rates, shared by all algorithms that have one. It replaces the rates of their constructors. */
     public Sweep rates(double... grid) {
         return new Sweep(inside().rates(grid));
     }
@@ -279,7 +280,7 @@ public final class Sweep extends Facade<SweepSettings> {
      * Reuses the learning rates that another sweep chose for cells of the same names, instead of tuning. Other cells
      * keep their own, and a note names them.
      *
-     * <p>It takes only the rates, and not the values that {@code tune} chose there.
+     * <p>It takes only the rates, so a factor that was tuned there has to be tuned or varied here too.
      */
     public Sweep ratesOf(Results other) {
         return ratesOf(other, new Results[0]);

@@ -251,7 +251,7 @@ class AsynchronousTest {
                 .run(5);
         assertEquals(0, alone.history().last().messages());
         alone.close();
-        Run pooled = LEARN.asynchronous().centralized().run(3);
+        Run pooled = Unchecked.run(LEARN.asynchronous().centralized(), 3);
         assertEquals(3, pooled.history().last().time(), "rounds of one client");
         pooled.close();
     }
@@ -267,7 +267,7 @@ class AsynchronousTest {
     @Test
     void whereNothingTakesTimeRoundsAreCounted() {
         Experiment linked = LEARN.timing(t -> t.link(new ConstantTime(0.5)));
-        Run pooled = linked.centralized().until(3);
+        Run pooled = Unchecked.run(linked.centralized(), 0).until(3);
         assertEquals(3, pooled.rounds());
         pooled.close();
         Run alone = Experiment.on(Topology.single())

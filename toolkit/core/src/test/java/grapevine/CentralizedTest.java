@@ -135,11 +135,12 @@ class CentralizedTest {
     @Test
     void graphWeightsAndPartitionNoLongerMatter() {
         try (Run one = SMALL.centralized().run(3);
-                Run other = SMALL.mixing(new LazyWeights(new UniformWeights()))
-                        .shards(2)
-                        .imbalance(0.5)
-                        .centralized()
-                        .run(3);
+                Run other = Unchecked.run(
+                        SMALL.mixing(new LazyWeights(new UniformWeights()))
+                                .shards(2)
+                                .imbalance(0.5)
+                                .centralized(),
+                        3);
                 Run early = Experiment.star(4)
                         .centralized()
                         .dirichlet(0.1)

@@ -157,10 +157,11 @@ class ChannelTest {
     void whereThereIsOneClientNothingIsLateOrLost() {
         Experiment plain = SMALL.centralized();
         try (Run alone = plain.run(3);
-                Run same = SMALL.graphs(new RandomEdges(0.1))
-                        .channel(c -> c.drop(0.9).delay(5))
-                        .centralized()
-                        .run(3)) {
+                Run same = Unchecked.run(
+                        SMALL.graphs(new RandomEdges(0.1))
+                                .channel(c -> c.drop(0.9).delay(5))
+                                .centralized(),
+                        3)) {
             assertArrayEquals(alone.models(), same.models());
         }
     }

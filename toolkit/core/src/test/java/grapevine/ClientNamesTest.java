@@ -125,10 +125,11 @@ class ClientNamesTest {
                 .channel(
                         c -> List.of(c, c.bandwidth(square), c.download(column)).get(facts.nextInt(3)))
                 .availability(a -> facts.nextBoolean() ? a.trace(trace) : a);
-        try (Run run = (look.nextBoolean()
+        try (Run run = Unchecked.run(
+                look.nextBoolean()
                         ? experiment
-                        : Experiment.of(experiment.setup().matched()))
-                .run(10)) {
+                        : Experiment.of(experiment.setup().matched()),
+                10)) {
             List<String> clients = run.clients().stringColumn("site").asList();
             Measurement last = run.history().last();
             return names.stream()

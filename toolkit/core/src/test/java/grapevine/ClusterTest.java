@@ -59,7 +59,7 @@ public class ClusterTest {
     void aSweepIsTheSameWhereverItRunsAndWhateverEndsFirst() {
         Sweep partly = SWEEP.algorithm("broken", e -> e.algorithm(new SweepTest.Broken(1)));
         assertSame(partly.run(5), partly.on(BACKWARDS).run(5));
-        Sweep tuned = SWEEP.rates(0.1, 0.3, 0.5); // and further ones beyond an end
+        Sweep tuned = SWEEP.where("algorithm", "SGD").rates(0.1, 0.3, 0.5); // and further ones beyond an end
         assertSame(tuned.run(5), tuned.on(BACKWARDS).run(5));
     }
 

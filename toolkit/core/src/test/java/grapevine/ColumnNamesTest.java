@@ -1,12 +1,9 @@
 package grapevine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.channel.ConstantTime;
 import grapevine.core.Metric;
-import grapevine.fixtures.StandardError;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tech.tablesaw.api.Table;
 
-/** Users' names that tables have for other columns. A name gets its warning once, so each test has its own spellings. */
+/** Users' names that tables have for other columns. */
 class ColumnNamesTest {
     private static final Experiment RING = Experiment.ring(4).consensusOnly();
     private static final double MARK = 4711;
@@ -43,41 +40,27 @@ class ColumnNamesTest {
     }
 
     @Test
-    void aTakenNameGetsOneWarningWhereItIsTyped() {
-        List<Metric> typed = new ArrayList<>();
-        assertEquals(
-                List.of(
-                        "Rename the metric Bytes: a table that has the column bytes calls it \"Bytes (2)\".",
-                        "Rename the metric seed: a table that has the column seed calls it \"seed (2)\".",
-                        "Rename the metric revision: results have a column of that name, and publish(path) refuses a second one."),
-                StandardError.linesOf(() -> List.of("Bytes", "seed", "revision", "norm")
-                        .forEach(name -> typed.add(Metric.of(name, now -> MARK)))));
-        List<String> later = StandardError.linesOf(() -> {
-            Table history =
-                    sweep(RING.metric(typed.get(0)).metric(typed.get(1))).run(1).tidy();
-            assertEquals("7", history.getString(1, "seed"));
-            assertEquals(8 * 8, history.longColumn("bytes").getLong(1));
-            assertEquals(MARK, history.doubleColumn("seed (2)").getDouble(1));
-            assertEquals(MARK, history.doubleColumn("Bytes (2)").getDouble(1));
-        });
-        assertTrue(later.stream().noneMatch(line -> line.startsWith("Rename")), later.toString());
+    void aTakenNameGetsANumber() {
+        Table history = sweep(RING.metric(Metric.of("Bytes", now -> MARK)).metric(Metric.of("seed", now -> MARK)))
+                .run(1)
+                .tidy();
+
+        assertEquals("7", history.getString(1, "seed"));
+        assertEquals(8 * 8, history.longColumn("bytes").getLong(1));
+        assertEquals(MARK, history.doubleColumn("seed (2)").getDouble(1));
+        assertEquals(MARK, history.doubleColumn("Bytes (2)").getDouble(1));
     }
 
     @Test
-    void aMetricOfEachClientGetsOneWarningAndLeavesTheOtherColumnAsItIs() {
-        for (String name : List.of("Value", "distanceFromMean")) {
-            List<String> told = StandardError.linesOf(() -> {
-                try (Run plain = RING.run(0);
-                        Run run = RING.metric(perClient(name)).run(0)) {
-                    assertEquals(
-                            plain.clients().column(name).asList(),
-                            run.clients().column(name).asList());
-                    assertEquals(MARK, run.clients().doubleColumn(name + " (2)").getDouble(0));
-                }
-            });
-            assertEquals(
-                    1, told.stream().filter(line -> line.startsWith("Rename")).count(), told.toString());
-        }
+    void aMetricOfEachClientLeavesTheOtherColumnAsItIs() {
+        for (String name : List.of("Value", "distanceFromMean"))
+            try (Run plain = RING.run(0);
+                    Run run = RING.metric(perClient(name)).run(0)) {
+                assertEquals(
+                        plain.clients().column(name).asList(),
+                        run.clients().column(name).asList());
+                assertEquals(MARK, run.clients().doubleColumn(name + " (2)").getDouble(0));
+            }
     }
 
     @Test
@@ -90,7 +73,7 @@ class ColumnNamesTest {
 
     @Test
     @Tag("slow")
-    void aMetricNamedLikeAnyColumnIsReportedBeforeTheFirstRoundAndLosesNoColumn() {
+    void aMetricNamedLikeAnyColumnLosesNoColumn() {
         Experiment faulty = RING.availability(a -> a.crash(1, 3))
                 .timing(t -> t.link(new ConstantTime(2)))
                 .metric(perClient("first"));
@@ -101,10 +84,6 @@ class ColumnNamesTest {
         for (String column : names) {
             String upper = column.toUpperCase(Locale.ROOT),
                     name = upper.equals(column) ? column.toLowerCase(Locale.ROOT) : upper;
-            String told = StandardError.linesOf(
-                            () -> faulty.metric(perClient(name)).run(0).close())
-                    .toString();
-            assertTrue(told.contains("Rename the metric " + name + ":"), name + told);
             assertEquals(
                     usual.stream().map(Table::columnCount).toList(),
                     tables(faulty, perClient(name)).stream()
@@ -116,15 +95,12 @@ class ColumnNamesTest {
 
     @Test
     void algorithmsNamedLikeTheColumnsOfASweepKeepTheirOwn() {
-        List<Sweep> typed = new ArrayList<>();
-        assertEquals(
-                2,
-                StandardError.linesOf(() -> typed.add(sweep(RING)
-                                .setting("SOURCE", e -> e)
-                                .algorithm("Source", e -> e)
-                                .algorithm("Setting", e -> e)))
-                        .size());
-        Results results = typed.get(0).run(1);
+        Results results = sweep(RING)
+                .setting("SOURCE", e -> e)
+                .algorithm("Source", e -> e)
+                .algorithm("Setting", e -> e)
+                .run(1);
+
         assertEquals(
                 List.of("setting", "plain", "Source", "Setting (2)"),
                 results.table().columnNames());
@@ -140,7 +116,6 @@ class ColumnNamesTest {
     void aBudgetNamedLikeAColumnOfThePilotKeepsItsOwn() {
         Contender one = Contender.of("one", "1", (value, seed, heldOut) -> new Contender.Outcome(1, MARK));
         Claim claim = Claim.that("it holds").system(one).rival(one).control(one).floor(one);
-        assertEquals(1, StandardError.linesOf(() -> claim.budget("chosen")).size());
         assertEquals(
                 MARK, claim.budget("chosen").pilot().doubleColumn("chosen (2)").getDouble(0));
     }

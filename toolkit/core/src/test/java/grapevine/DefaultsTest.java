@@ -75,11 +75,7 @@ class DefaultsTest {
 
     private record Setting(String call, UnaryOperator<Experiment> apply) {}
 
-    private static final Setting LOCAL_STEPS = new Setting("localSteps(20)", e -> e.localSteps(20));
     private static final Map<Class<?>, Setting> DOCUMENTED = Map.ofEntries(
-            entry(FedSpeed.class, LOCAL_STEPS),
-            entry(CurriculumFedAvg.class, LOCAL_STEPS),
-            entry(DiLoCo.class, LOCAL_STEPS),
             entry(FedGela.class, new Setting("a hidden layer", DefaultsTest::withHiddenLayer)),
             entry(GossipLangevin.class, new Setting("learningRate(0.1 / N)", e -> e.learningRate(0.1 / examples(e)))),
             entry(ParallelSgd.class, new Setting("complete graphs", e -> e.topology(Topology.complete(8)))));
@@ -195,16 +191,15 @@ class DefaultsTest {
 
     @Test
     @Tag("long")
-    void fedSpeedTrainsLeNetWithManyLocalStepsAndSaysThatItFailsWithOne() {
-        Experiment one = Experiment.federated(4, 4)
+    void fedSpeedTrainsLeNetWithItsDefaultLocalStepsAndFailsWithOne() {
+        Experiment usual = Experiment.federated(4, 4)
                 .dirichlet(0.1)
                 .data(DIGITS)
                 .model("leNet")
                 .algorithm(new FedSpeed());
-        List<String> warnings = warningsOf(() -> accuracy(one, 40));
-        assertTrue(warnings.get(0).contains("FedSpeed is made for many local steps"), warnings::toString);
-        assertTrue(warnings.get(1).startsWith("The run is at chance level"), warnings::toString);
-        double accuracy = accuracy(asDocumented(one), 100);
+        List<String> warnings = warningsOf(() -> accuracy(usual.localSteps(1), 40));
+        assertTrue(warnings.get(0).startsWith("The run is at chance level"), warnings::toString);
+        double accuracy = accuracy(usual, 100);
         assertTrue(accuracy > 0.4, "accuracy " + accuracy);
     }
 

@@ -54,7 +54,7 @@ class EngineDefaultsTest {
         for (String model : List.of("softmax", "mlp(64)", "leNet", "convNet", "resNet8", "vae"))
             assertEquals("PyTorch", engine(RING.model(model)));
         assertEquals("PyTorch", engine(RING.model(() -> Models.softmax(10))));
-        assertEquals("PyTorch", engine(RING.task(new Still())));
+        assertEquals("PyTorch", engine(Experiment.ring(4).task(new Still())));
         assertEquals("PyTorch", engine(Experiment.ring(8)));
         assertEquals("PyTorch", engine(RING.data(new LeastSquares(40, 3, 0.1, 0))));
         assertEquals("PyTorch", engine(RING.data(new Polyps(8, 4, 16, 0))));
@@ -66,8 +66,8 @@ class EngineDefaultsTest {
         assertEquals("Java", engine(Experiment.ring(4).consensusOnly()));
         assertEquals("Java", engine(Experiment.ring(3).task(Agreement.from(1, 2, 3))));
         double[][] numbers = {{1}, {2}, {3}, {4}};
-        assertEquals("Java", engine(RING.task(Quadratic.of(numbers, numbers))));
-        assertEquals("Java", engine(RING.task(GaussianMean.of(numbers, 1))));
+        assertEquals("Java", engine(Experiment.ring(4).task(Quadratic.of(numbers, numbers))));
+        assertEquals("Java", engine(Experiment.ring(4).task(GaussianMean.of(numbers, 1))));
     }
 
     /** It was refused, with the call of its engine as the remedy. */
@@ -78,8 +78,8 @@ class EngineDefaultsTest {
         List<int[]> shares = IntStream.range(0, 4).mapToObj(i -> new int[] {i}).toList();
         for (String own : TestEngines.NATIVE)
             try (Task task = new Classification(data, shares, Models.softmax(2), own, 0);
-                    Run run = RING.task(task).run(1)) {
-                assertEquals(own, engine(RING.task(task)));
+                    Run run = Experiment.ring(4).task(task).run(1)) {
+                assertEquals(own, engine(Experiment.ring(4).task(task)));
                 assertEquals(1, run.rounds());
             }
     }
@@ -89,7 +89,7 @@ class EngineDefaultsTest {
         TestEngines.assumeMxnet();
         assertEquals("MXNet", engine(RING.engine("mxnet").model("mlp(8)")));
         assertEquals("PyTorch", engine(RING.model("leNet").engine("PyTorch")));
-        assertEquals("MXNet", engine(RING.engine("MXNet").consensusOnly()));
+        assertEquals("MXNet", engine(Experiment.ring(4).engine("MXNet").consensusOnly()));
     }
 
     @Test
@@ -97,7 +97,7 @@ class EngineDefaultsTest {
         TestEngines.assumeMxnet();
         System.setProperty(PROPERTY, "MXNet");
         assertEquals("MXNet", engine(RING.model("leNet")));
-        assertEquals("MXNet", engine(RING.consensusOnly()));
+        assertEquals("MXNet", engine(Experiment.ring(4).consensusOnly()));
         assertEquals("PyTorch", engine(RING.engine("PyTorch")));
     }
 

@@ -251,7 +251,8 @@ class EvaluateOnTest {
     @Test
     void samplesThatCannotBeDrawnAreRefused() {
         refused("evaluateOn(examples) needs examples >= 1, got 0", () -> FULL.evaluateOn(0));
-        assertTrue(Refusals.refusal(() -> SAMPLED.consensusOnly().run(1))
+        assertTrue(Refusals.refusal(
+                        () -> Unchecked.withoutData(SAMPLED).consensusOnly().run(1))
                 .startsWith("evaluateOn(examples) needs the test set of data(source), got the task"));
     }
 }

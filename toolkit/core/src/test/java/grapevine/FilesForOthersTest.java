@@ -240,7 +240,7 @@ class FilesForOthersTest {
     @ValueSource(
             strings = {"table", "folder", "images", "speeds", "trace", "weights", "rows private", "clients private"})
     void aFigureRepeatsItsRunBesideItsFiles(String kind) {
-        Run run = experiment(kind).run(2).fork(e -> e.learningRate(0.01)).run(2);
+        Run run = experiment(kind).run(2).fork(e -> e.gossipSgd(0.01)).run(2);
         run.chart().save(inputs.resolve("run.svg"));
         assertArrayEquals(run.models(), Run.from(inputs.resolve("run.svg")).models());
     }

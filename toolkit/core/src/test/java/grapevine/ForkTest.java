@@ -227,7 +227,9 @@ class ForkTest {
         refused("fork(change) needs the same model" + anew, () -> run.fork(e -> e.model("mlp(8)")));
         refused("fork(change) needs the same split of the data" + anew, () -> run.fork(e -> e.dirichlet(1)));
         refused("fork(change) needs the same validation examples" + anew, () -> run.fork(e -> e.validation(0.1)));
-        refused("fork(change) needs the same task" + anew, () -> run.fork(Experiment::consensusOnly));
+        refused(
+                "fork(change) needs the same task" + anew,
+                () -> run.fork(e -> Unchecked.withoutData(e).consensusOnly()));
         refused(
                 "fork(change) needs rounds that stay synchronous or asynchronous" + anew,
                 () -> run.fork(Experiment::asynchronous));
@@ -283,7 +285,7 @@ class ForkTest {
     @Test
     void aForkedRunPrintsAsItsCode() {
         Run run = Experiment.ring(8).consensusOnly().channel(c -> c.drop(0.1)).run(3);
-        Run fork = run.fork(e -> e.learningRate(0.03).channel(c -> c.delay(1)))
+        Run fork = run.fork(e -> e.gossipSgd(0.03).channel(c -> c.delay(1)))
                 .run(2)
                 .fork(e -> e.topology(Topology.complete(8)).consensus(new TrimmedMean(1)));
         assertEquals(
@@ -373,13 +375,13 @@ class ForkTest {
 
     @Test
     void branchesAreLabelledByWhatTellsThemApartAndBeginOnTheirTrunk() {
-        Run run = BOWLS.evaluateEvery(10).run(3), early = run.fork(e -> e.batch(2));
-        Run both = early.fork(e -> e.learningRate(0.5)), late = run.run(2).fork(e -> e.batch(2));
+        Run run = BOWLS.evaluateEvery(10).run(3), early = run.fork(e -> e.localSteps(2));
+        Run both = early.fork(e -> e.learningRate(0.5)), late = run.run(2).fork(e -> e.localSteps(2));
         assertEquals(
-                List.of("batch(2)", "batch(2), learningRate(0.5)"),
+                List.of("localSteps(2)", "localSteps(2), learningRate(0.5)"),
                 List.copyOf(early.compare(both).runs().keySet()));
         assertEquals(
-                List.of("batch(2) from round 3", "batch(2) from round 5"),
+                List.of("localSteps(2) from round 3", "localSteps(2) from round 5"),
                 List.copyOf(early.compare(late).runs().keySet()));
         List<JsonObject> curves = curves(run.compare(both).run(10).chart("error"));
         assertEquals("[0.0,3.0,10.0,15.0]", curves.get(0).get("x").toString());

@@ -89,8 +89,12 @@ class HeapRunTest {
                 start =
                         "engine(\"Java\") needs task(task) or consensusOnly(), since it has no gradients of models, got ";
         refused(start + "model(\"mlp(64)\")" + end, Experiment.ring(4).engine("Java"));
-        refused(start + "model(\"softmax\")" + end, SMALL.engine("Java").model("softmax"));
-        refused(start + "model(() -> block)" + end, SMALL.engine("Java").model(() -> Blocks.identityBlock()));
+        refused(
+                start + "model(\"softmax\")" + end,
+                Experiment.ring(4).engine("Java").model("softmax"));
+        refused(
+                start + "model(() -> block)" + end,
+                Experiment.ring(4).engine("Java").model(() -> Blocks.identityBlock()));
     }
 
     private static void refused(String message, Experiment experiment) {

@@ -156,7 +156,8 @@ class MeasuredNetworksTest {
     @Test
     void oneValuePerClientServesAServerAGraphAndComputing() {
         assertEquals(5, last(linked(SERVER, "1 5 2").run(1)).time());
-        assertEquals(3, last(linked(SERVER, "1,9,9 9,3,9 9,9,2").run(1)).time());
+        assertEquals(
+                3, last(Unchecked.run(linked(SERVER, "1,9,9 9,3,9 9,9,2"), 1)).time());
         assertEquals(
                 1 + 8 + 8,
                 last(linked(SERVER, "1 5 2")
@@ -193,7 +194,8 @@ class MeasuredNetworksTest {
                 .contains("from client 2 to client 0"));
         assertEquals(
                 8,
-                last(traced(linked(TRIANGLE, gaps), "0,0,1 1,0, 2,1,").run(2)).time());
+                last(Unchecked.run(traced(linked(TRIANGLE, gaps), "0,0,1 1,0, 2,1,"), 2))
+                        .time());
     }
 
     @Test
@@ -202,7 +204,7 @@ class MeasuredNetworksTest {
                 List.of(SERVER, TRIANGLE, TRIANGLE.algorithm(new PushSum()).channel(c -> c.staleness(1))))
             assertEquals(
                     3 * 5,
-                    last(traced(linked(each, "1 5 NaN"), "0,0, 1,0, 2,,").run(3))
+                    last(Unchecked.run(traced(linked(each, "1 5 NaN"), "0,0, 1,0, 2,,"), 3))
                             .time());
     }
 
@@ -341,17 +343,18 @@ class MeasuredNetworksTest {
                 "before 1700000000; startAt",
                 () -> last(traced(TRIANGLE, "0,1.7e9, 1,1.7e9, 2,1.7e9,").run(1)));
         try (Run run = TRIANGLE.run(3)) {
-            assertWarns(
-                    "lies before the fork at round 3",
-                    () -> last(run.fork(e -> traced(e, pause)).run(1)));
+            assertEquals(
+                    List.of(),
+                    warningsOf(() -> last(run.fork(e -> traced(e, pause)).run(1))));
         }
     }
 
     private Experiment measured(String... names) {
         return traced(
-                linked(path(names), SITES)
-                        .channel(c -> c.bandwidth(matrix(SITES).scale(2))),
-                "a,0, b,0, c,2,");
+                        linked(path(names), SITES)
+                                .channel(c -> c.bandwidth(matrix(SITES).scale(2))),
+                        "a,0, b,0, c,2,")
+                .availability(a -> a.trace(a.trace().timed(false)));
     }
 
     @Test

@@ -115,10 +115,7 @@ class MixInPlaceTest {
     }
 
     private static Run run(Experiment way, String engine, int d, boolean inPlace) {
-        return way.task(new Numbers(d))
-                .engine(engine)
-                .algorithm(new Steps(0.1, inPlace))
-                .run(5);
+        return Unchecked.run(way.task(new Numbers(d)).engine(engine).algorithm(new Steps(0.1, inPlace)), 5);
     }
 
     private static Measurement last(Run run) {
@@ -190,7 +187,7 @@ class MixInPlaceTest {
     @MethodSource("talk")
     void whatWasMixedMayBeMixedInPlace(Experiment way, String engine) {
         Experiment hops = way.task(new Numbers(7)).engine(engine).algorithm(new TwoHops());
-        try (Run run = hops.run(0)) {
+        try (Run run = Unchecked.run(hops, 0)) {
             for (int t = 1; t <= 4; t++) assertEquals(t, run.run(1).rounds());
         }
     }

@@ -12,6 +12,7 @@ import grapevine.fixtures.StoredFiles;
 import grapevine.graph.EasyClientsFirst;
 import grapevine.graph.GraphSchedule;
 import grapevine.graph.Participants;
+import grapevine.graph.ServerWeights;
 import grapevine.graph.Topology;
 import grapevine.metrics.ClientTraffic;
 import grapevine.privacy.DpFedAvg;
@@ -48,6 +49,7 @@ class OnlineParticipantsTest {
                             EasyClientsFirst.of(numbers, 0.3, 50))
                     .get(seed % 4);
             try (Run run = SERVER.graphs(rule)
+                    .mixing(new ServerWeights())
                     .seed(seed)
                     .availability(a -> a.trace(new AvailabilityTrace("trace", List.of(), changes))
                             .crash(9, 0, 1))

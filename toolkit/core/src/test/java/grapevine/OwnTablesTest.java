@@ -78,7 +78,7 @@ class OwnTablesTest {
         assertTrue(sites.partition(new Iid()).toString().contains(".clients(\"site\")).partition(new Iid())"));
         assertEquals(Experiment.ring(3).data(csv("clean")), sites.data(csv("clean")));
         assertEquals(
-                sites.partition(new Iid()).klAdam(),
+                sites.partition(new Iid()).klAdam(0.5),
                 Experiment.ring(3)
                         .partition(new Iid())
                         .learningRate(0.5)

@@ -1,5 +1,6 @@
 package grapevine;
 
+import static grapevine.fixtures.SmallTasks.refused;
 import static grapevine.fixtures.StandardError.warningsOf;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -26,11 +27,9 @@ import grapevine.core.MessageKind;
 import grapevine.core.Round;
 import grapevine.data.Digits;
 import grapevine.fixtures.StoredFiles;
-import grapevine.graph.MixingMatrix;
 import grapevine.graph.Participants;
 import grapevine.graph.ServerWeights;
 import grapevine.graph.Topology;
-import grapevine.graph.UniformWeights;
 import grapevine.tasks.Quadratic;
 import grapevine.training.LocalEpochs;
 import grapevine.training.Momentum;
@@ -152,12 +151,13 @@ class RightDefaultsTest {
             }));
         }
         assertEquals(
-                List.of(
-                        "warning: LocalEpochs has not set the number of steps, since RightDefaultsTest.WarmingUp has called none of"
-                                + " local().descend, iterate and clientSteps().",
-                        "warning: Momentum has had no effect, since the clients of RightDefaultsTest.WarmingUp have computed"
-                                + " no gradients."),
+                List.of(),
                 warningsOf(() -> options.algorithm(new WarmingUp(3)).run(2).close()));
+        refused(
+                "Momentum needs clients that compute gradients, got RightDefaultsTest.WarmingUp; leave out one of the two",
+                () -> FIVE.trainWith(new Momentum(0.5))
+                        .algorithm(new WarmingUp(1000))
+                        .run(2));
     }
 
     /** It gives all clients the same number of steps, once it has begun. */
@@ -224,12 +224,16 @@ class RightDefaultsTest {
     }
 
     @Test
-    void aRunSaysOnceThatSizesCountTwiceUnlessTheWeightsAreChosen() {
+    void drawingBySizeIsRefusedUnlessTheWeightsAreChosen() {
         Experiment drawn = Experiment.federated(4, 2)
                 .data(new Digits(40, 10, 0))
                 .model("softmax")
                 .graphs(new Participants().bySamples(true));
-        assertSaysOnce("the size counts twice", drawn);
+        refused(
+                "graphs(new Participants().bySamples(true)) needs to know whether a client's size also counts in the mean, got no"
+                        + " mixing(weights); call mixing(new ServerWeights(false)) for equal weights, as FedAvg needs, or"
+                        + " mixing(new ServerWeights()) to count it twice",
+                () -> drawn.run(1));
         assertLacks("twice", drawn.mixing(new ServerWeights()));
         assertLacks("twice", drawn.mixing(new ServerWeights(false)));
     }
@@ -292,18 +296,10 @@ class RightDefaultsTest {
     }
 
     @Test
-    void uniformWeightsOnAnIrregularGraphSayThatClientsCountUnequally() {
-        Experiment star = FIVE.topology(Topology.star(5)).gossipSgd(0.1), uniform = star.mixing(new UniformWeights());
-        assertSaysOnce("count for more", uniform);
-        assertLacks("count for more", star);
-        assertLacks("count for more", star.mixing(MixingMatrix.uniform(Topology.star(5))));
-        assertLacks("count for more", uniform.topology(Topology.ring(5)));
-        assertLacks("count for more", uniform.consensusOnly());
-    }
-
-    @Test
-    void anAlgorithmThatNeedsLocalStepsWarnsOfASingleOne() {
-        assertSaysOnce("DiLoCo is made for many local steps", FIVE.algorithm(new DiLoCo()));
-        assertLacks("local steps", FIVE.algorithm(new DiLoCo()).localSteps(2));
+    void anAlgorithmThatNeedsLocalStepsTakesTwenty() {
+        try (Run usual = FIVE.algorithm(new DiLoCo()).run(1);
+                Run twenty = FIVE.localSteps(20).algorithm(new DiLoCo()).run(1)) {
+            assertArrayEquals(twenty.models(), usual.models());
+        }
     }
 }

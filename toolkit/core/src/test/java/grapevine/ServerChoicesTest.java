@@ -190,7 +190,9 @@ class ServerChoicesTest {
                 .imbalance(0.1);
         double[] sizes =
                 unequal.partition().stream().mapToDouble(share -> share.length).toArray();
-        try (Run bySamples = unequal.graphs(new Participants().bySamples(true)).run(5);
+        try (Run bySamples = unequal.graphs(new Participants().bySamples(true))
+                        .mixing(new ServerWeights())
+                        .run(5);
                 Run given = unequal.graphs(new Participants().proportions(sizes))
                         .mixing(new ServerWeights(sizes))
                         .run(5);

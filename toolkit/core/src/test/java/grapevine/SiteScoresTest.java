@@ -350,7 +350,7 @@ class SiteScoresTest {
                 "OwnTestScores() needs test rows that name their sites, got those of sites without; give the test file the"
                         + " column of clients(column), or leave out test(file)",
                 () -> measured.data(data(DATA.train(), DATA.test().of())));
-        try (Run task = RING.consensusOnly().run(1);
+        try (Run task = Unchecked.withoutData(RING).consensusOnly().run(1);
                 Run diLoCo = RING.topology(Topology.federated(3, 3))
                         .algorithm(new DiLoCo())
                         .run(1);

@@ -1,5 +1,6 @@
 package grapevine;
 
+import static grapevine.fixtures.SmallTasks.refused;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -78,14 +79,14 @@ class StatedAssumptionsTest {
     }
 
     @Test
-    void aCallAboutDataSaysThatItReplacesATask() {
+    void aCallAboutDataIsRefusedBesideATask() {
         Experiment averaging = Experiment.ring(4).consensusOnly();
-        assertSaid(1, "replaces the task", () -> averaging.dirichlet(0.1).model("softmax"));
-        assertSaid(1, "replaces the task", () -> averaging.data(new Digits(20, 20, 0)));
-        assertSaid(1, "replaces the task", () -> Sweep.of(Experiment.ring(4).consensusOnly())
-                .vary("alpha", (e, alpha) -> e.dirichlet(alpha), 0.1, 1.0)
-                .run(1));
-        assertSaid(0, "replaces", () -> assertTrue(averaging.batch(2).toString().contains("consensusOnly()")));
+        String needs = " needs clients that train a model on data, got consensusOnly(); leave out one of the two";
+
+        refused("the choice of model" + needs, () -> averaging.model("softmax"));
+        refused("the choice of data" + needs, () -> averaging.data(new Digits(20, 20, 0)));
+        refused("the choice of partition" + needs, () -> Sweep.of(averaging)
+                .vary("alpha", Experiment::dirichlet, 0.1, 1.0));
     }
 
     @Test

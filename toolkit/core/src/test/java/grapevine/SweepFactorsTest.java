@@ -250,7 +250,7 @@ class SweepFactorsTest {
         assertTrue(refusal(() -> CROSSED.vary("seed", Experiment::seed, 1L, 2L))
                 .endsWith("seeds(0, 1, 2) chooses the seeds"));
         for (Sweep lost :
-                List.of(CROSSED.rates(0.1), CROSSED.algorithm("KL", e -> e.klAdam()), CROSSED.tune("nu", 1, 2)))
+                List.of(CROSSED.rates(0.1), CROSSED.algorithm("KL", e -> e.klAdam(0.1)), CROSSED.tune("nu", 1, 2)))
             assertTrue(refusal(() -> lost.run(1)).startsWith("run(rounds) needs factors that change the experiment"));
     }
 
@@ -267,15 +267,13 @@ class SweepFactorsTest {
                         .tune("work", (e, k) -> e.localSteps(k).learningRate(0.1 / k), 1, 2)
                         .tune("steps", Experiment::localSteps, 1, 4)))
             assertEquals(
-                    "run(rounds) needs tuned factors that leave the others as they are, but \"steps\" replaces the"
+                    "run(rounds) needs factors that leave the others as they are, but \"steps\" replaces the"
                             + " localSteps that \"work\" has set; set it in only one of them",
                     refusal(() -> undone.run(1)));
-        assertEquals(
-                List.of("warning: \"steps\" replaces the localSteps that \"work\" has set."),
-                warningsOf(() -> Insides.plan(both.vary("steps", Experiment::localSteps, 3, 4), 1)));
-        assertEquals(
-                List.of("warning: the sweep's rate or seed replaces the learningRate that \"work\" has set."),
-                warningsOf(() -> Insides.plan(both.rates(0.1, 0.2), 1)));
+        assertTrue(refusal(() -> Insides.plan(both.vary("steps", Experiment::localSteps, 3, 4), 1))
+                .contains("\"steps\" replaces the localSteps that \"work\" has set"));
+        assertTrue(refusal(() -> Insides.plan(both.rates(0.1, 0.2), 1))
+                .contains("the sweep's rate or seed replaces the learningRate that \"work\" has set"));
         Sweep built = both.tune(
                 "times", (e, k) -> e.localSteps(k * e.setup().training().localSteps()), 1, 2);
         assertEquals(List.of(), warningsOf(() -> Insides.plan(built, 1)));
@@ -288,10 +286,15 @@ class SweepFactorsTest {
                 .vary("steps", Experiment::localSteps, 1, 2)
                 .algorithm("own", e -> e)
                 .algorithm("three", e -> e.localSteps(3));
+        assertEquals(List.of(), warningsOf(() -> partly.run(1)));
         assertEquals(
-                List.of(
-                        "warning: \"steps = 1, three\" and \"steps = 2, three\" are the same runs, since a later factor or the tuning replaces what steps has set."),
-                warningsOf(() -> partly.run(1)));
+                "run(rounds) needs different runs for \"slow\" and \"fast\", got a later factor or rates that replace what"
+                        + " algorithm has set; set it in only one of them",
+                refusal(() -> Sweep.of(BOWLS)
+                        .algorithm("slow", e -> e.algorithm(new GossipSgd(0.01)))
+                        .algorithm("fast", e -> e.algorithm(new GossipSgd(0.2)))
+                        .rates(0.5)
+                        .run(1)));
         assertEquals(List.of(), warningsOf(() -> rivals().vary("mu", 1, 2).run(1)));
         assertTrue(refusal(() -> Sweep.of(BOWLS)
                         .vary("algorithm", Experiment::algorithm, new GossipSgd(0.1), new GossipSgd(0.2))
@@ -302,9 +305,8 @@ class SweepFactorsTest {
                 .vary("algorithm", Experiment::algorithm, new FedProx(0.1, 1), new FedProx(0.2, 2));
         assertEquals(List.of(), warningsOf(() -> Insides.plan(pulled, 1)));
         for (Sweep changed : List.of(pulled.rates(0.1, 0.3), pulled.tune("mu", 1, 3)))
-            assertTrue(warningsOf(() -> Insides.plan(changed, 1))
-                    .get(0)
-                    .contains("replaces a value in FedProx (learningRate = 0.1, mu = 1)"));
+            assertTrue(refusal(() -> Insides.plan(changed, 1))
+                    .contains("labels that stay true, got FedProx (learningRate = 0.1, mu = 1)"));
         for (boolean chosen : List.of(false, true))
             assertEquals(
                     List.of(chosen ? "code as given" : "no code", "Quantized(4)"),
@@ -324,7 +326,7 @@ class SweepFactorsTest {
     @Test
     void tuningSaysWhatItHasNotDone() {
         Results tuned = rivals().tune("mu", 1, 2).run(1);
-        assertTrue(warningsOf(() -> rivals().ratesOf(tuned)).get(0).contains("but not the tuned mu"));
+        assertTrue(refusal(() -> rivals().ratesOf(tuned).run(1)).startsWith("ratesOf(results) needs the factor mu"));
         assertTrue(warningsOf(() -> rivals().tune("mu", 1, 2)
                         .lowest("rounds until error < 0")
                         .run(1))

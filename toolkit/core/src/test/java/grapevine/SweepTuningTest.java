@@ -1,5 +1,6 @@
 package grapevine;
 
+import grapevine.algorithms.GossipSgd;
 import static grapevine.SweepTest.bowl;
 import static grapevine.fixtures.StandardError.warningsOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -98,7 +99,7 @@ class SweepTuningTest {
         Sweep sweep = Sweep.of(bowl())
                 .vary("steps", Experiment::localSteps, 1, 2)
                 .seeds(0)
-                .algorithm("SGD", e -> e.gossipSgd(0.01));
+                .algorithm("SGD", e -> e.algorithm(new GossipSgd(0.01)));
         Results tuned = sweep.where("steps", 2).rates(0.5, 0.9, 3).run(1);
         assertEquals(3 + 1, tuned.size());
         Results all = sweep.ratesOf(tuned, "steps", 2).run(1);

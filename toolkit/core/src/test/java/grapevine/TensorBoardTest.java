@@ -200,7 +200,7 @@ class TensorBoardTest {
 
     @Test
     void namesKeepTheLettersAndSignsOfAllScripts() {
-        settings(Sweep.of(RING), "α = 0.1", "β = 0.1", "V < 1", "V > 1", "V ≤ ∞", "学习率", "50 % + 🍇")
+        settings(Sweep.of(DIGITS), "α = 0.1", "β = 0.1", "V < 1", "V > 1", "V ≤ ∞", "学习率", "50 % + 🍇")
                 .seeds(0)
                 .tensorBoard(logs())
                 .run(1);
@@ -214,7 +214,7 @@ class TensorBoardTest {
     @Test
     void longNamesKeepWhatTellsThemApartAndTheirFolders() {
         String shared = "一样的".repeat(40);
-        Sweep two = settings(Sweep.of(RING), shared + "A" + shared, shared + "B" + shared)
+        Sweep two = settings(Sweep.of(DIGITS), shared + "A" + shared, shared + "B" + shared)
                 .vary("drop", (e, q) -> e.channel(c -> c.drop(q)), 0.1, 0.2)
                 .seeds(0)
                 .tensorBoard(logs());
@@ -230,7 +230,7 @@ class TensorBoardTest {
 
     @Test
     void aRunKeepsItsFolderAndAColumnItsTypeWhenAFactorGetsOtherValues() throws IOException {
-        Sweep sweep = Sweep.of(RING).seeds(0).tensorBoard(logs());
+        Sweep sweep = Sweep.of(DIGITS).seeds(0).tensorBoard(logs());
         sweep.vary("H", Experiment::localSteps, 2, 3).run(1);
         sweep.vary("H", Experiment::localSteps, 2, 3, null).run(1);
         assertEquals(List.of("H=2,seed=0", "H=3,seed=0", "no_H,seed=0"), runs());

@@ -209,7 +209,10 @@ class TrainWithTest {
                 () -> ring.trainWith(MOMENTUM.reset(true)).run(0));
         refused(
                 "RandomFlip needs images of shape (channels, height, width), got other examples; leave it out",
-                () -> ring.consensusOnly().trainWith(new RandomFlip()).run(0));
+                () -> Unchecked.withoutData(ring)
+                        .consensusOnly()
+                        .trainWith(new RandomFlip())
+                        .run(0));
         refused(
                 "RandomCrop(padding) needs less padding than the images' height and width, got 28 for 28 x 28 pixels",
                 () -> ring.trainWith(new RandomCrop(28)).run(0));

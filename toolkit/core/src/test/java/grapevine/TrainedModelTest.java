@@ -157,7 +157,7 @@ class TrainedModelTest {
     @Test
     void modelsNeedDataAndAClientThatExists() {
         try (Run run = RING.run(0);
-                Run task = RING.consensusOnly().run(0)) {
+                Run task = Unchecked.withoutData(RING).consensusOnly().run(0)) {
             assertEquals("model(client) needs a client in 0 .. 3, got 4", refusal(() -> run.model(4)));
             assertEquals(
                     "model() needs a run on data, got one on a task; models() has its numbers", refusal(task::model));

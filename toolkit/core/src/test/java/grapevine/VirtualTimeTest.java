@@ -24,6 +24,7 @@ import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.data.Digits;
 import grapevine.fixtures.PlainServer;
+import grapevine.fixtures.SmallTasks;
 import grapevine.fixtures.TestSize;
 import grapevine.graph.Buffered;
 import grapevine.graph.Topology;
@@ -317,23 +318,20 @@ class VirtualTimeTest {
     @Test
     void aDiagonalIsNotTakenForTheServerInSilence() {
         LinkMatrix ping = new LinkMatrix("ping", List.of(), List.of(List.of(0.02, 80.0), List.of(80.0, 0.03)));
-        assertEquals(
-                List.of(
-                        "warning: The diagonal of ping is taken for the links to the server, but in a measurement it is each machine's link to itself. Call serverAt(name) on it, or give one value per client."),
-                warningsOf(
-                        () -> server(2, 2, 1).timing(t -> t.link(ping)).run(1).close()));
+        SmallTasks.refused(
+                "federated(clients, participants) needs the links to its server, got ping, which has those between all machines; call serverAt(name) on it, or give one value per client",
+                () -> server(2, 2, 1).timing(t -> t.link(ping)).run(1));
         assertEquals(
                 List.of(80.0),
                 times(server(2, 2, 1).timing(t -> t.link(ping.serverAt("1"))).run(1)));
     }
 
     @Test
-    void aTimedRunWarnsUnlessItsTraceSaysWhatItCounts() {
+    void aTimedRunIsRefusedUnlessItsTraceSaysWhatItCounts() {
         AvailabilityTrace trace = trace("0", "0", "0 14");
-        assertEquals(
-                List.of(
-                        "warning: trace counts rounds, although this run has a virtual time. Call timed(true) on it to replay it by that time, or timed(false) if its numbers are rounds."),
-                warningsOf(() -> THREE.availability(a -> a.trace(trace)).run(1).close()));
+        SmallTasks.refused(
+                "trace(trace) needs to know its unit in a run with a virtual time, got trace; call timed(true) on it to replay it by that time, or timed(false) if its numbers are rounds",
+                () -> THREE.availability(a -> a.trace(trace)).run(1));
         assertEquals(List.of(), warningsOf(() -> {
             assertEquals(
                     List.of(7.0, 14.0, 21.0),

@@ -8,7 +8,6 @@ import grapevine.base.Records;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.Round;
-import grapevine.core.traits.NeedsLocalSteps;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -23,7 +22,7 @@ import java.util.stream.IntStream;
  * </pre>
  *
  * <p>g is the {@link Pacing}. Ties in (1) are broken at random, and so is the whole order for a task without layers. Before
- * a client first takes part, y_i is x. Set {@code localSteps(20)} or more: with one step, clients only ever see their easiest
+ * a client first takes part, y_i is x. It takes 20 local steps by default: with one step, clients only ever see their easiest
  * examples, and learn little. For a curriculum that lasts many rounds and suits any algorithm, use {@link
  * grapevine.schedules.Curriculum}.
  *
@@ -43,7 +42,6 @@ import java.util.stream.IntStream;
  * @param scoring the difficulty in (1)
  * @param pacing g in (2)
  */
-@NeedsLocalSteps(otherwise = "clients see only the start of their curriculum")
 public record CurriculumFedAvg(double learningRate, Order order, Scoring scoring, Pacing pacing)
         implements Served<CurriculumFedAvg.State> {
 
@@ -112,6 +110,12 @@ public record CurriculumFedAvg(double learningRate, Order order, Scoring scoring
     /** A copy with this pacing. */
     public CurriculumFedAvg pacing(Pacing other) {
         return new CurriculumFedAvg(learningRate, order, scoring, other);
+    }
+
+    /** Twenty. With one step, clients would see only the start of their curriculum. */
+    @Override
+    public int defaultLocalSteps() {
+        return 20;
     }
 
     @Override

@@ -7,7 +7,6 @@ import grapevine.core.LocalOptimizer;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.TrainingOption;
-import grapevine.core.traits.NeedsLocalSteps;
 import java.util.Set;
 
 /**
@@ -21,7 +20,7 @@ import java.util.Set;
  *
  * <p>It is {@link FedAvg} with another inner optimizer, made for language models and hundreds of local steps. Each
  * client keeps M, V and its number of steps k from round to round, and never sends them. b1 = 0.9, b2 = 0.95 and eps =
- * 1e-8. Set {@code localSteps(20)} or more: with one step, the server's momentum acts on that of (1), and the accuracy
+ * 1e-8. It takes 20 local steps by default: with one step, the server's momentum acts on that of (1), and the accuracy
  * oscillates by ten points and more.
  *
  * <pre>{@code Experiment.federated(8, 8).localSteps(50).algorithm(new DiLoCo(0.001))}</pre>
@@ -35,7 +34,6 @@ import java.util.Set;
  * @param weightDecay lambda in (2), >= 0
  * @param outer the server's optimizer in (3)
  */
-@NeedsLocalSteps(otherwise = "the server's momentum acts on top of Adam's")
 public record DiLoCo(double learningRate, double weightDecay, OuterOptimizer outer) implements Served<DiLoCo.State> {
 
     /**
@@ -86,6 +84,12 @@ public record DiLoCo(double learningRate, double weightDecay, OuterOptimizer out
     @Override
     public Set<Promise> promises() {
         return weightDecay == 0 ? Served.super.promises() : Set.of(Promise.ENDS_WITH_EXCHANGE);
+    }
+
+    /** Twenty. With one step, the server's momentum would act on top of Adam's. */
+    @Override
+    public int defaultLocalSteps() {
+        return 20;
     }
 
     @Override

@@ -6,6 +6,7 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.types.DataType;
 import grapevine.algorithms.internal.NeighbourMatching;
+import grapevine.base.Records;
 import grapevine.core.Algorithm;
 import grapevine.core.HiddenLayers;
 import grapevine.core.Local;
@@ -13,6 +14,7 @@ import grapevine.core.MessageKind;
 import grapevine.core.Messages.Message;
 import grapevine.core.Promise;
 import grapevine.core.Round;
+import grapevine.core.Task;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,8 +36,8 @@ import java.util.Set;
  * <p>The model must be a sequence of dense or convolutional layers, such as {@code mlp}, {@code leNet} or {@code
  * convNet}, with any activation functions, pooling, dropout and batch normalisation between them. The units of a
  * convolution are its channels, compared at every pixel. Skip connections and groups of channels, as in {@code resNet8},
- * are refused. A task that does not describe its {@linkplain grapevine.core.Task#hiddenLayers hidden layers} gets a
- * warning, and is taken for dense layers with ReLU.
+ * are refused. A task that does not describe its {@linkplain grapevine.core.Task#hiddenLayers hidden layers} is
+ * refused too.
  *
  * <pre>{@code Experiment.ring(5).model("leNet").differentStarts().localSteps(100).algorithm(new Dimat())}</pre>
  *
@@ -74,6 +76,13 @@ public record Dimat(double learningRate, int batches) implements Algorithm<Dimat
     @Override
     public boolean separable() {
         return true;
+    }
+
+    @Override
+    public void checkModel(Task task) {
+        Records.require(
+                task.layout().slices().size() <= 2 || task.hiddenLayers().isPresent(),
+                "Dimat needs a task that describes its hidden layers, got none; implement hiddenLayers()");
     }
 
     @Override

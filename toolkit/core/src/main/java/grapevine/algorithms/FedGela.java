@@ -8,12 +8,13 @@ import ai.djl.ndarray.index.NDIndex;
 import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import grapevine.algorithms.internal.LastLayer;
-import grapevine.base.Notice;
+import grapevine.base.Records;
 import grapevine.base.stored.Added;
 import grapevine.core.Algorithm;
 import grapevine.core.Layout.Slice;
 import grapevine.core.Local;
 import grapevine.core.Round;
+import grapevine.core.Task;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -92,6 +93,14 @@ public record FedGela(
     }
 
     @Override
+    public void checkModel(Task task) {
+        Records.require(
+                task.layout().slices().size() > 2,
+                "FedGela needs a model with a hidden layer, since it fixes the last one, got a single layer;"
+                        + " call model(\"mlp(64)\")");
+    }
+
+    @Override
     public State init(NDArray X0) {
         return new State(X0, X0);
     }
@@ -103,10 +112,6 @@ public record FedGela(
         NDArray B = X.get(new NDIndex()
                 .addAllDim()
                 .addSliceDim(0, X.getShape().get(1) - all.getShape().get(1)));
-        if (local.t() == 0 && B.size() == 0)
-            Notice.UNSUITED_MODEL.print(
-                    "FedGela fixes the last layer, and this model has no other, so nothing is trained;"
-                            + " choose a model with a hidden layer");
         B = local.iterate(B, local.steps(), (body, k) -> {
             NDArray G = local.gradients(joined(body, own), k);
             return body.sub(G.get(new NDIndex()

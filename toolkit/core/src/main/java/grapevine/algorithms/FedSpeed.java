@@ -9,7 +9,6 @@ import grapevine.core.Messages;
 import grapevine.core.Round;
 import grapevine.core.traits.Condition;
 import grapevine.core.traits.Guarantee;
-import grapevine.core.traits.NeedsLocalSteps;
 import grapevine.core.traits.ServerModel;
 
 /**
@@ -23,7 +22,7 @@ import grapevine.core.traits.ServerModel;
  *   X_{t+1} = mean_S Y + mean of H over all clients                             (4)
  * </pre>
  *
- * <p>(1) seeks flat minima, as in {@link DFedSam}. Set {@code localSteps(20)} or more. With K local steps, (3) and (4) act
+ * <p>(1) seeks flat minima, as in {@link DFedSam}. It takes 20 local steps by default. With K local steps, (3) and (4) act
  * as momentum (1 - eta lambda)^K, which is 0.99 for one step at the defaults; {@code leNet} then collapses to chance
  * level, also at a lower learning rate. With few local steps, use {@link Scaffold}, which needs half as many gradients.
  *
@@ -41,7 +40,6 @@ import grapevine.core.traits.ServerModel;
 @Guarantee(
         to = "correct the drift of local steps",
         unless = {Condition.ROUNDING, Condition.CRASHES, Condition.DEFENCE})
-@NeedsLocalSteps(otherwise = "its correction acts as a very large momentum")
 public record FedSpeed(double learningRate, double lambda, double rho) implements Served<FedSpeed.State> {
     private static final double TINY = 1e-12; // avoids division by zero
 
@@ -67,6 +65,12 @@ public record FedSpeed(double learningRate, double lambda, double rho) implement
     @Override
     public int gradients(int client) {
         return rho == 0 ? 1 : 2;
+    }
+
+    /** Twenty. With one step, its correction would act as a very large momentum. */
+    @Override
+    public int defaultLocalSteps() {
+        return 20;
     }
 
     @Override

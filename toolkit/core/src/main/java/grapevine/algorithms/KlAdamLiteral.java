@@ -101,6 +101,11 @@ public record KlAdamLiteral(
         this(0.01);
     }
 
+    /** A copy with this variance s2 at the start, and this floor s2_min. */
+    public KlAdamLiteral variances(double start, double least) {
+        return new KlAdamLiteral(learningRate, b1, b2, eps, priorVariance, start, least);
+    }
+
     /** The entropy in (2) moves even clients that agree. */
     @Override
     public Set<Promise> promises() {

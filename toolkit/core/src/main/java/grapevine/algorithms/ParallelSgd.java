@@ -21,6 +21,8 @@ import java.util.Set;
  * if messages are dropped, the models drift apart for good; use {@link GossipSgd} there. Most defences against
  * Byzantine clients are studied in this setting, with {@code consensus(operator)}.
  *
+ * <p>With an optimizer such as {@code AdamW}, each client applies it to its own gradient, and the steps are averaged.
+ *
  * <p>Per round: 1 gradient, 1 message of d floats per link.
  *
  * <p>Zinkevich, Weimer, Li, Smola, <a

@@ -8,6 +8,7 @@ import grapevine.core.Local;
 import grapevine.core.ParameterSubsets;
 import grapevine.core.Promise;
 import grapevine.core.Round;
+import grapevine.core.Task;
 import java.util.Set;
 
 /**
@@ -22,8 +23,7 @@ import java.util.Set;
  * <p>A client computes gradients only for the shared part and its own experts; {@link SpesAdamW} also keeps its
  * optimizer's state only for those. Use it on complete graphs; on others, experts do not reach
  * everyone. The last arrays of the model must be those of its experts, of the same shapes for each, as in {@code
- * grapevine.tasks.Experts}. Expert e of E belongs to client e n / E. Any other model gets a warning and is cut without
- * regard to its layers, or is refused if the pieces would differ in size.
+ * grapevine.tasks.Experts}. Expert e of E belongs to client e n / E. Any other model is refused.
  *
  * <pre>{@code
  *   Experiment.complete(4).model(new Experts(8, 16, 10).topK(2)).localSteps(20)
@@ -79,6 +79,11 @@ public record Spes(
     @Override
     public Set<Promise> promises() {
         return warmUp.alpha() == 0 ? Set.of(Promise.CONSENSUS_STAYS) : Set.of();
+    }
+
+    @Override
+    public void checkModel(Task task) {
+        ExpertLayout.require("Spes", task.layout(), experts);
     }
 
     @Override

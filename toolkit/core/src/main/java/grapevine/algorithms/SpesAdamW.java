@@ -12,6 +12,7 @@ import grapevine.core.LocalOptimizer;
 import grapevine.core.ParameterSubsets;
 import grapevine.core.Promise;
 import grapevine.core.Round;
+import grapevine.core.Task;
 import grapevine.core.TrainingOption;
 import java.util.Set;
 
@@ -97,6 +98,11 @@ public record SpesAdamW(double learningRate, int experts, double weightDecay, Ex
     @Override
     public boolean stepsItself() {
         return true;
+    }
+
+    @Override
+    public void checkModel(Task task) {
+        ExpertLayout.require("SpesAdamW", task.layout(), experts);
     }
 
     @Override

@@ -36,7 +36,7 @@ import java.util.random.RandomGenerator;
  * @param label what charts and printed experiments show instead of the values
  * @param names the client of each row and column; empty if they have no names
  * @param values n rows of n numbers, or of one; finite and >= 0, where 0 is a gap
- * @param server the name of the row at which a server stands; null: its links are on the diagonal, of which a run warns
+ * @param server the name of the row at which a server stands; null: none, which a square matrix needs for a run with a server
  */
 public record LinkMatrix(String label, List<String> names, List<List<Double>> values, @Added String server)
         implements Times {

@@ -58,12 +58,20 @@ public interface Algorithm<S extends Record & Algorithm.State> {
                     + W + "; new UniformWeights() gives those, and PushSum runs without");
     }
 
+    /** Rejects a model of a form that it is not made for, before a new experiment starts. It gets only tasks with layers. */
+    default void checkModel(Task task) {}
+
     /**
      * Whether a training option makes sense for the algorithm; by default all do. One with momentum of its own declines
      * a {@link LocalOptimizer}. Options that do not fit the way it calls {@link Local} are rejected without this.
      */
     default boolean accepts(TrainingOption option) {
         return true;
+    }
+
+    /** The local steps H of an experiment that chooses neither {@code localSteps(H)} nor local epochs; by default 1. */
+    default int defaultLocalSteps() {
+        return 1;
     }
 
     /** The promises that the algorithm keeps; by default all. */

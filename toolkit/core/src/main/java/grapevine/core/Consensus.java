@@ -43,7 +43,7 @@ public interface Consensus {
         return false;
     }
 
-    /** Whether the result depends on the weights; by default true. If not, {@code mixing(weights)} gets a warning. */
+    /** Whether the result depends on the weights; by default true. If not, {@code mixing(weights)} is refused. */
     default boolean usesWeights() {
         return true;
     }

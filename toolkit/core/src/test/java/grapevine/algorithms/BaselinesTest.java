@@ -190,7 +190,7 @@ class BaselinesTest {
         assertEquals(
                 Set.of(
                         "algorithm(new FedAvg().outer(new OuterAdam(0.01)))",
-                        "algorithm(new DiLoCo(0.01).weightDecay(0.0))",
+                        "algorithm(new DiLoCo(0.01).weightDecay(0.0)).localSteps(20)",
                         "channel(c -> c.compress(new Choco(new Quantized(4), 0.8))).gossipSgd()"),
                 calls);
     }

@@ -28,7 +28,6 @@ import grapevine.core.Task;
 import grapevine.data.Dataset;
 import grapevine.data.Digits;
 import grapevine.fixtures.SmallTasks;
-import grapevine.fixtures.StandardError;
 import grapevine.fixtures.TestEngines.EngineSource;
 import grapevine.fixtures.WrappedTask;
 import grapevine.graph.MixingMatrix;
@@ -220,7 +219,7 @@ class DimatTest {
     }
 
     @Test
-    void aTaskThatDoesNotDescribeItsLayersGetsOneWarning() {
+    void aTaskThatDoesNotDescribeItsLayersIsRefused() {
         Task layers = new WrappedTask.Parts(
                 new SmallTasks.Field(new double[2][4], X -> X.zerosLike()),
                 WrappedTask.weight("undescribed", 0, 1, 1),
@@ -228,12 +227,10 @@ class DimatTest {
                 WrappedTask.weight("V", 2, 1, 1),
                 WrappedTask.bias("c", 3, 1));
         Task seeing = new WrappedTask.Seeing(layers, new float[][] {{1}, {2}}, new int[2][1], 1);
-        var plan = SmallTasks.plan(new Dimat(), MixingMatrix.metropolis(Topology.complete(2)), seeing);
-        assertEquals(
-                List.of(
-                        "Dimat needs a task that describes its hiddenLayers(), got none; the run goes on as if they were"
-                                + " dense layers with ReLU"),
-                StandardError.linesOf(() -> SmallTasks.models(plan, 2)));
+
+        SmallTasks.refused(
+                "Dimat needs a task that describes its hidden layers, got none; implement hiddenLayers()",
+                () -> Experiment.complete(2).task(seeing).algorithm(new Dimat()).run(1));
     }
 
     @Test

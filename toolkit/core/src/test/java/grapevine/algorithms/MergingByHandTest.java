@@ -70,7 +70,7 @@ class MergingByHandTest {
         for (double[] model : models) assertArrayEquals(new double[] {0.2, 0.4, 0.8}, model, 1e-12);
         Task uneven = new WrappedTask.Parts(field, shared, WrappedTask.weight("b", 1, 2));
         SmallTasks.refused(
-                "Spes(2) needs a model that ends in 2 experts of equal size, got the arrays [a, b]",
+                "Spes(2) needs a model that ends in 2 experts of equal size, got the arrays [a, b]; call model(new Experts(2, units, outputs))",
                 () -> SmallTasks.models(SmallTasks.plan(new Spes(0.1, 2), PAIR, uneven), 1));
     }
 

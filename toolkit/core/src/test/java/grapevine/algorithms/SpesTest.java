@@ -1,5 +1,6 @@
 package grapevine.algorithms;
 
+import static grapevine.fixtures.SmallTasks.refused;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,7 +16,6 @@ import grapevine.core.Task;
 import grapevine.core.TrainingOption;
 import grapevine.data.Digits;
 import grapevine.fixtures.SmallTasks;
-import grapevine.fixtures.StandardError;
 import grapevine.fixtures.WrappedTask;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
@@ -54,15 +54,15 @@ class SpesTest {
     }
 
     @Test
-    void aModelWithoutExpertsGetsOneWarning() {
-        Experiment dense = Experiment.complete(2).data(DIGITS).model("mlp(32)").algorithm(new Spes(2));
-        assertEquals(
-                List.of("Spes(2) needs a model that ends in 2 experts of equal size, got the arrays [02Linear_weight,"
-                        + " 02Linear_bias, 04Linear_weight, 04Linear_bias]; the run goes on, but is not SPES;"
-                        + " call model(new Experts(2, units, outputs))"),
-                StandardError.linesOf(() -> dense.run(2).close()).stream()
-                        .filter(line -> line.startsWith("Spes"))
-                        .toList());
+    void aModelWithoutExpertsIsRefused() {
+        refused(
+                "Spes(2) needs a model that ends in 2 experts of equal size, got the arrays [02Linear_weight,"
+                        + " 02Linear_bias, 04Linear_weight, 04Linear_bias]; call model(new Experts(2, units, outputs))",
+                () -> Experiment.complete(2)
+                        .data(DIGITS)
+                        .model("mlp(32)")
+                        .algorithm(new Spes(2))
+                        .run(2));
     }
 
     /** One shared number, and three experts of two arrays each: a first one of 2 numbers, and a second of 1. */

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
 import grapevine.Experiment;
 import grapevine.Run;
+import grapevine.Unchecked;
 import grapevine.core.Measurement;
 import grapevine.graph.ColumnStochasticWeights;
 import grapevine.tasks.Agreement;
@@ -45,7 +46,7 @@ final class SmallNetworks {
     }
 
     static void assertRounds(String state, Experiment experiment, double[]... rounds) {
-        try (Run run = experiment.run(0)) {
+        try (Run run = Unchecked.run(experiment, 0)) {
             for (double[] expected : rounds)
                 assertArrayEquals(expected, flat(run.run(1).state(state)), 1e-9, run::toString);
         }
@@ -56,7 +57,7 @@ final class SmallNetworks {
     }
 
     static Measurement after(int rounds, Experiment experiment) {
-        try (Run run = experiment.run(rounds)) {
+        try (Run run = Unchecked.run(experiment, rounds)) {
             return run.history().last();
         }
     }

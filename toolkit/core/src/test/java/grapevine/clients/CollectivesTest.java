@@ -10,8 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import ai.djl.ndarray.NDArray;
 import grapevine.Experiment;
 import grapevine.Run;
+import grapevine.Unchecked;
 import grapevine.algorithms.GossipSgd;
-import grapevine.algorithms.ParallelSgd;
 import grapevine.attacks.Dissensus;
 import grapevine.channel.ConstantTime;
 import grapevine.channel.Quantized;
@@ -58,7 +58,7 @@ class CollectivesTest {
     });
 
     private static Measurement after(int rounds, Experiment experiment) {
-        try (Run run = experiment.run(rounds)) {
+        try (Run run = Unchecked.run(experiment, rounds)) {
             return run.history().last();
         }
     }
@@ -135,13 +135,6 @@ class CollectivesTest {
             assertTrue(
                     notes(twice).toString().contains("WeightDecay both in gradient() and in step"),
                     notes(twice)::toString);
-    }
-
-    @Test
-    void parallelSgdSaysThatItAveragesTheStepsOfAnOptimizerThatIsNotLinear() {
-        Experiment parallel = PAIR.algorithm(new ParallelSgd(0.1));
-        assertTrue(notes(parallel.trainWith(new AdamW())).toString().contains("applied AdamW to its own gradient"));
-        assertEquals(List.of(), notes(parallel.trainWith(new Momentum(0.9))));
     }
 
     @Test

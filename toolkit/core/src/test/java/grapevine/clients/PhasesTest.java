@@ -6,6 +6,7 @@ import static grapevine.clients.ClientFixtures.assertRefusal;
 import static grapevine.clients.ClientFixtures.assertRows;
 import static grapevine.clients.ClientFixtures.column;
 import static grapevine.fixtures.Phased.each;
+import static grapevine.fixtures.SmallTasks.refused;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -279,18 +280,17 @@ class PhasesTest {
     }
 
     @Test
-    void ignoredOptionsAreReported() {
-        assertEquals(
-                List.of(
-                        "warning: localSteps(3) has not set the number of steps, since Phased has called neither me.steps() nor train without a number of steps."),
-                StandardError.warningsOf(() -> RING.localSteps(3)
+    void unusedOptionsAreRefused() {
+        refused(
+                "localSteps(3) needs an algorithm that calls me.steps(), or train without a number of steps, got Phased; leave out one of the two",
+                () -> RING.localSteps(3)
                         .algorithm(each(me -> me.model().train(0.1, 2)))
-                        .run(2)));
-        assertEquals(
-                List.of("warning: Momentum has had no effect, since the clients of Phased have computed no gradients."),
-                StandardError.warningsOf(() -> RING.trainWith(new Momentum(0.5))
+                        .run(2));
+        refused(
+                "Momentum needs clients that compute gradients, got Phased; leave out one of the two",
+                () -> RING.trainWith(new Momentum(0.5))
                         .algorithm(each(me -> {}))
-                        .run(2)));
+                        .run(2));
     }
 
     @Test

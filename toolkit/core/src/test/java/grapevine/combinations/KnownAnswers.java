@@ -67,9 +67,7 @@ final class KnownAnswers {
         // the theorems are for a learning rate that does not vanish
         Case steady =
                 c.without(option -> option.value() instanceof CosineDecay || option.value() instanceof InverseDecay);
-        List<String> warnings = Trial.of(steady).warnings().stream()
-                .filter(line -> !line.contains("no effect") && !line.contains("is made for many local steps"))
-                .toList();
+        List<String> warnings = Trial.of(steady).warnings().stream().toList();
         if (!warnings.isEmpty()) {
             assertFalse(promised(method.get(), steady), "is documented as exact, but says " + warnings);
             return "warned";

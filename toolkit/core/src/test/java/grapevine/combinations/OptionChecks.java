@@ -14,8 +14,6 @@ import grapevine.base.Records;
 import grapevine.consensus.CentredClipping;
 import grapevine.core.Metric;
 import grapevine.core.OnUpdates;
-import grapevine.core.traits.NeedsLocalSteps;
-import grapevine.fixtures.StandardError;
 import grapevine.graph.ColumnStochasticWeights;
 import grapevine.graph.OnePeerExponential;
 import grapevine.graph.RandomRegular;
@@ -32,18 +30,17 @@ final class OptionChecks {
 
     private OptionChecks() {}
 
-    /** One option of the case changes the models, bytes or time, unless the run says that it has no effect. */
+    /** One option of the case changes the models, bytes or time, or the case is refused. */
     static String effect(Case c, Option option) {
         Case without = c.without(option::equals);
-        if (!c.options().contains(option) || Trial.of(without).refused()) return "needed";
+        if (!c.options().contains(option)
+                || Trial.of(c).refused()
+                || Trial.of(without).refused()) return "needed";
         double distance = Trial.of(c).outcome().distance(Trial.of(without).outcome());
-        if (saysNone(Trial.of(c).warnings(), option)) {
-            assertTrue(
-                    distance <= Invariances.rounding(c),
-                    option + " is said to have no effect, but has one of " + distance);
-            return "none, and says so";
-        }
         if (distance > 1e-12) return "has one";
+        if (option.name().equals("attack")
+                && Trial.of(c).warnings().stream().anyMatch(line -> line.contains("The attack has no effect")))
+            return "none, and says so";
         if (c.algorithm() instanceof LocalOnly && option.name().equals("attack"))
             try (Run run = c.experiment()
                     .metric(Metric.of("measured", now -> (double) now.models().size(0)))
@@ -73,23 +70,10 @@ final class OptionChecks {
         if (c.algorithm() instanceof Bristle && option.name().equals("attack") && c.has("differentStarts"))
             return effect(c.without(other -> other.name().equals("differentStarts")), option);
         if (namesTheDefault(c, option)) return "names the default";
-        if (Trial.of(c).outcome().bytes() == 0 && saysNoneLater(c, option)) return "none, and says so";
         assertTrue(
                 LongStream.range(0, 8).anyMatch(seed -> showsLater(Records.with(c, "seed", c.seed() + seed), option)),
                 option + " is silently ignored");
         return "has one";
-    }
-
-    private static boolean saysNone(List<String> warnings, Option option) {
-        return warnings.stream()
-                .filter(line -> !line.contains("The gamma of"))
-                .anyMatch(line -> line.matches(".*[ .]" + option.name() + "\\b.* no effect.*"));
-    }
-
-    /** A run cannot know how its messages are used before it has sent one. */
-    private static boolean saysNoneLater(Case c, Option option) {
-        return saysNone(StandardError.warningsOf(() -> Outcome.of(c.experiment(), laterRound(c))), option)
-                && !showsLater(c, option);
     }
 
     /** An oscillation may pass another result at every multiple of the first rounds. */
@@ -122,8 +106,6 @@ final class OptionChecks {
         Case plain = c.without(
                 option -> !(c.algorithm().computesApart() && option.name().equals("asynchronous")));
 
-        if (c.algorithm().getClass().isAnnotationPresent(NeedsLocalSteps.class))
-            plain = plain.with(new Option("localSteps", 3));
         if (!ordinaryGraph(plain) || Trial.of(plain).refused()) return "is not ordinary";
         assertEquals(List.of(), Trial.of(plain).warnings(), "an ordinary run warns");
         return "silent";

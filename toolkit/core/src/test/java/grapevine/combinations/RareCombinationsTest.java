@@ -2,6 +2,7 @@ package grapevine.combinations;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.algorithms.DFedSam;
 import grapevine.algorithms.Extra;
@@ -60,10 +61,10 @@ class RareCombinationsTest {
     }
 
     @Test
-    void compressionIsSaidToHaveNoEffectWhileNobodyAsksForMissedRounds() {
+    void compressionIsRefusedWhileNobodyAsksForMissedRounds() {
         Option compress = new Option("compress", new Quantized(8));
         Case c = onStar(Problem.PARABOLAS, new JustOneByteWithLog(), compress);
-        assertEquals("none, and says so", OptionChecks.effect(c, compress));
+        assertTrue(Trial.of(c).refused());
     }
 
     record Counting() implements ClientAlgorithm {
@@ -76,10 +77,10 @@ class RareCombinationsTest {
     }
 
     @Test
-    void compressionIsSaidToHaveNoEffectOnClientsThatOnlyCount() {
+    void compressionIsRefusedOnClientsThatOnlyCount() {
         Option compress = new Option("compress", new Quantized(8));
         Case c = onStar(Problem.PARABOLAS, new Counting(), compress);
-        assertEquals("none, and says so", OptionChecks.effect(c, compress));
+        assertTrue(Trial.of(c).refused());
     }
 
     /** On parabolas that start at 0, the first change of a control variate is about as long as the model, and parallel to it. */
@@ -143,13 +144,12 @@ class RareCombinationsTest {
     }
 
     @Test
-    void anOptionIsSaidToHaveNoEffectOnceAMessageWasSent() {
+    void anOptionIsNotRefusedBeforeAMessageWasSent() {
         Option duplicate = new Option("duplicate", 0.2);
         List<Option> options =
                 List.of(duplicate, new Option("split", 0), new Option("asynchronous", Clocks.clients(1)));
         Case c = new Case(
                 Topology.tree(Problem.CLIENTS, 2), Problem.PARABOLAS, new Fzoos(0.1, 10, 10, true), options, 72);
         assertEquals(0, Trial.of(c).outcome().bytes());
-        assertEquals("none, and says so", OptionChecks.effect(c, duplicate));
     }
 }

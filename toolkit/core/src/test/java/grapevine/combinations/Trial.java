@@ -10,7 +10,7 @@ import java.util.Map;
  * The first rounds of a case.
  *
  * @param warnings those about its settings
- * @param outcome null if it was refused before it had sent a message, with a message that says what it needs
+ * @param outcome null if it was refused before it had sent a message or for an unused choice, with a message that says what it needs
  */
 record Trial(List<String> warnings, Outcome outcome) {
 
@@ -42,7 +42,8 @@ record Trial(List<String> warnings, Outcome outcome) {
         } catch (IllegalArgumentException e) {
             boolean early = run[0] == null
                     || run[0].rounds() == 0
-                    || run[0].history().last().messages() == 0;
+                    || run[0].history().last().messages() == 0
+                    || String.valueOf(e.getMessage()).endsWith("; leave out one of the two");
             if (early && String.valueOf(e.getMessage()).matches("(?s).* needs? .*, got .*"))
                 return new Trial(List.of(), null);
             throw e;

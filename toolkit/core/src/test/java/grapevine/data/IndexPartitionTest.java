@@ -2,11 +2,9 @@ package grapevine.data;
 
 import static grapevine.fixtures.Refusals.refusal;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Experiment;
-import grapevine.fixtures.StoredFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,18 +22,6 @@ class IndexPartitionTest {
 
     private IndexPartition file(String text) throws IOException {
         return new IndexPartition(Files.writeString(folder.resolve("s.json"), text));
-    }
-
-    @Test
-    void aRunSaysWhatTheIndicesCountIfTheSourceDrawsItsTestRows() throws IOException {
-        Path rows = Files.writeString(folder.resolve("rows.svm"), "0 1:1\n1 1:2\n0 1:3\n1 1:4\n0 1:5\n");
-        Experiment pair = Experiment.complete(2).model("softmax").partition(file("[[0, 1], [2, 3]]"));
-        String said = "count the training examples after the test split";
-        assertTrue(StoredFiles.notes(() -> pair.data(new LibSvm(rows)).run(1).close())
-                .contains(said));
-        assertFalse(
-                StoredFiles.notes(() -> pair.data(new LibSvm(rows, rows)).run(1).close())
-                        .contains(said));
     }
 
     @Test

@@ -12,6 +12,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import grapevine.Experiment;
 import grapevine.Run;
+import grapevine.Unchecked;
 import grapevine.attacks.LabelFlip;
 import grapevine.data.Digits;
 import grapevine.data.HeldOut;
@@ -128,9 +129,10 @@ class ClassificationScoresTest {
         refused(
                 "a class needs to be one of 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, got seven",
                 () -> RING.metric(new ClassificationScores().positive("seven")));
-        assertTrue(refusal(() -> RING.consensusOnly().metric(new ClassificationScores()))
+        assertTrue(refusal(() -> Unchecked.withoutData(RING).consensusOnly().metric(new ClassificationScores()))
                 .startsWith("ClassificationScores needs data with classes"));
-        assertTrue(refusal(() -> RING.consensusOnly().run(0).confusionChart())
-                .startsWith("confusionChart() needs data with classes"));
+        assertTrue(
+                refusal(() -> Unchecked.withoutData(RING).consensusOnly().run(0).confusionChart())
+                        .startsWith("confusionChart() needs data with classes"));
     }
 }

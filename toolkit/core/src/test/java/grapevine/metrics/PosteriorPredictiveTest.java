@@ -9,6 +9,7 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import grapevine.Experiment;
 import grapevine.Run;
+import grapevine.Unchecked;
 import grapevine.core.Algorithm;
 import grapevine.core.Batch;
 import grapevine.core.Classifier;
@@ -304,7 +305,11 @@ class PosteriorPredictiveTest {
         Quadratic bowls = Quadratic.of(new double[4][1], new double[4][1]);
         assertEquals(
                 "PosteriorPredictive needs a task with classes, got " + bowls + "; choose data(\"digits\")",
-                refusal(() -> SMALL.metric(TEN).klAdam().task(bowls).run(0)));
+                refusal(() -> Unchecked.withoutData(SMALL)
+                        .metric(TEN)
+                        .klAdam()
+                        .task(bowls)
+                        .run(0)));
         assertEquals(
                 "PosteriorPredictive(samples, seed) needs samples >= 1, got 0; 20 are a start",
                 refusal(() -> new PosteriorPredictive(0, 1)));

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Experiment;
 import grapevine.Run;
+import grapevine.Unchecked;
 import grapevine.algorithms.D2;
 import grapevine.algorithms.DFedSam;
 import grapevine.algorithms.FedAvg;
@@ -167,7 +168,8 @@ class CuriousImagesTest {
                         "local layers", RING.trainWith(new LocalLayers(1)),
                         "delay(1)", RING.channel(c -> c.delay(1)),
                         "asynchronous()", RING.asynchronous(),
-                        "images with one class each", RING.consensusOnly())
+                        "images with one class each",
+                                Unchecked.withoutData(RING).consensusOnly())
                 .forEach((reason, experiment) -> {
                     String message = refusal(() -> curious(experiment, 1).images(1));
                     assertTrue(message.contains(reason) && message.endsWith("proves no safety"), message);

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.gson.JsonParser;
 import grapevine.Experiment;
 import grapevine.Run;
+import grapevine.Unchecked;
 import grapevine.algorithms.GossipSgd;
 import grapevine.attacks.SignFlip;
 import grapevine.channel.Quantized;
@@ -36,7 +37,7 @@ class CuriousValuesTest {
     private static final Experiment RING = Experiment.ring(8).task(Agreement.from(10, 12, 14, 16, 20, 18, 16, 14));
 
     private static CuriousClient curious(Experiment experiment, int rounds, int client) {
-        try (Run run = experiment.run(rounds)) {
+        try (Run run = Unchecked.run(experiment, rounds)) {
             return run.curiousClient(client);
         }
     }

@@ -1,5 +1,6 @@
 package grapevine.simulation;
 
+import static grapevine.fixtures.SmallTasks.refused;
 import static grapevine.fixtures.StandardError.warningsOf;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -305,17 +306,14 @@ class RealRoundsTest {
     }
 
     @Test
-    void comparisonsAndSweepsSayOnceWhatHadNoEffect() {
+    void comparisonsAndSweepsRefuseWhatHasNoEffect() {
         Experiment silent = RING.channel(c -> c.drop(0.1)).algorithm(new StepAlgorithm((X, round) -> X));
-        List<String> expected =
-                List.of("warning: drop(0.1) has had no effect, since StepAlgorithm has sent no messages.");
-        for (Runnable action : List.<Runnable>of(
-                () -> Experiment.compare(silent, silent.seed(1)).run(3).close(),
-                () -> Sweep.of(silent).algorithm("silent", e -> e).seeds(0, 1).run(3)))
-            assertEquals(
-                    expected,
-                    warningsOf(action).stream()
-                            .filter(line -> line.startsWith("warning: "))
-                            .toList());
+        String refusal =
+                "drop(0.1) needs an algorithm that sends messages, got StepAlgorithm; leave out one of the two";
+
+        refused(refusal, () -> Experiment.compare(silent, silent.seed(1)));
+        refused(
+                refusal,
+                () -> Sweep.of(silent).algorithm("silent", e -> e).seeds(0, 1).run(3));
     }
 }

@@ -168,7 +168,7 @@ class FrozenWeightsTest {
     @ParameterizedTest
     @ValueSource(strings = {"tied", "gpt2"})
     void mergingTheAdaptersKeepsTheLoss(String name) {
-        try (Run run = fedEx(name).algorithm(new Merging(true)).run(0)) {
+        try (Run run = fedEx(name).localSteps(1).algorithm(new Merging(true)).run(0)) {
             assertEquals(run.value("loss"), run.run(1).value("loss"), 1e-5);
         }
     }
@@ -311,7 +311,7 @@ class FrozenWeightsTest {
                             me.model().apply(me.manager().ones(new Shape(1, 4))).toFloatArray();
             });
         };
-        ranks(lora, lora.rank(3)).algorithm(new Scripted()).run(1).close();
+        ranks(lora, lora.rank(3)).localSteps(1).algorithm(new Scripted()).run(1).close();
         assertNotEquals(logits[0][0], logits[1][0], 1e-3);
         assertArrayEquals(logits[2], logits[1], 1e-6f);
     }

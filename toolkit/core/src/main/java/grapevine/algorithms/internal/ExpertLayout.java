@@ -4,7 +4,6 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.index.NDIndex;
-import grapevine.base.Notice;
 import grapevine.core.Layout;
 import grapevine.core.Layout.Slice;
 import grapevine.core.MessageReference;
@@ -15,8 +14,6 @@ import grapevine.core.ParameterSubsets.Range;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
 /**
@@ -29,10 +26,9 @@ import java.util.function.UnaryOperator;
  * @param clients n
  */
 public record ExpertLayout(int shared, int each, int first, int experts, int clients) {
-    private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
 
     /**
-     * Finds the experts at the end of a model. A model without them gets one warning.
+     * Finds the experts at the end of a model. A model without them is cut into equal pieces.
      *
      * @param algorithm its name, for messages
      * @throws IllegalArgumentException if such a model cannot be cut into equal pieces either
@@ -43,18 +39,19 @@ public record ExpertLayout(int shared, int each, int first, int experts, int cli
         int common = found.orElse(slices.size() % experts);
         int all = layout.size();
         int shared = common == slices.size() ? all : slices.get(common).offset();
-        if (found.isEmpty()) {
-            String needs = algorithm + "(" + experts + ") needs a model that ends in " + experts
-                    + " experts of equal size, got the arrays "
-                    + slices.stream().map(Slice::name).toList();
-            if ((all - shared) % experts != 0) throw new IllegalArgumentException(needs);
-            if (WARNED.add(needs))
-                Notice.UNSUITED_MODEL.print(needs + "; the run goes on, but is not SPES; call model(new Experts("
-                        + experts + ", units, outputs))");
-        }
+        if (found.isEmpty() && (all - shared) % experts != 0) require(algorithm, layout, experts);
         int each = (all - shared) / experts;
         return new ExpertLayout(
                 shared, each, found.isPresent() ? slices.get(common).size() : each, experts, clients);
+    }
+
+    /** Rejects a model that does not end in so many experts. */
+    public static void require(String algorithm, Layout layout, int experts) {
+        if (firstExpert(layout.slices(), experts).isEmpty())
+            throw new IllegalArgumentException(algorithm + "(" + experts + ") needs a model that ends in " + experts
+                    + " experts of equal size, got the arrays "
+                    + layout.slices().stream().map(Slice::name).toList()
+                    + "; call model(new Experts(" + experts + ", units, outputs))");
     }
 
     /** The first array from which on the shapes repeat once for each expert. */

@@ -4,7 +4,6 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
-import grapevine.base.Notice;
 import grapevine.core.HiddenLayers;
 import grapevine.core.Layout.Slice;
 import grapevine.core.Local;
@@ -12,8 +11,6 @@ import grapevine.core.Messages.Message;
 import grapevine.core.arrays.ClientJobs;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
@@ -21,7 +18,6 @@ import java.util.stream.IntStream;
 
 /** The {@link ActivationMatching} of all clients in one step, each on its own examples. */
 public final class NeighbourMatching {
-    private static final Set<List<Slice>> WARNED = ConcurrentHashMap.newKeySet();
 
     private final NDArray X;
     private final boolean dense;
@@ -36,10 +32,6 @@ public final class NeighbourMatching {
     public NeighbourMatching(NDArray X, Optional<HiddenLayers> hidden, Local local, int batches) {
         this.X = X;
         List<Slice> slices = local.layout().slices();
-        if (hidden.isEmpty() && slices.size() > 2 && WARNED.add(slices))
-            Notice.UNSUITED_MODEL.print(
-                    "Dimat needs a task that describes its hiddenLayers(), got none; the run goes on as if they"
-                            + " were dense layers with ReLU");
         dense = hidden.map(HiddenLayers::perceptron).orElse(true);
         examples = dense && slices.size() == 1
                 ? List.of()

@@ -4,6 +4,8 @@ import static grapevine.base.Records.require;
 
 import grapevine.base.Changeable;
 import grapevine.base.Quoted;
+import grapevine.lab.experiments.ChoiceCheck;
+import grapevine.lab.experiments.ExperimentSettings;
 import grapevine.lab.report.Goal;
 import grapevine.lab.trials.Job;
 import grapevine.lab.trials.OwnFunctions;
@@ -104,6 +106,20 @@ public record ClaimPlan(
                 "a claim needs a tuned rival, got no grid for " + Quoted.of(rival.toString())
                         + "; call rates(0.03, 0.1, 0.3), or untuned() for a first look");
         return with(ClaimPlan::contenders).to(all);
+    }
+
+    /** Refuses a choice that no contender uses. With published runs, whose data may be missing, only the settings count. */
+    void requireUsedChoices() {
+        List<ExperimentSettings> all = contenders.values().stream()
+                .flatMap(ContenderSettings::variants)
+                .toList();
+        all.forEach(one -> one.requireSeedAmong(seeds));
+        int rounds = contenders.values().stream()
+                .mapToInt(ContenderSettings::rounds)
+                .max()
+                .orElseThrow();
+        if (places.published().isEmpty()) ChoiceCheck.ofGroup(all, rounds);
+        else ChoiceCheck.of(all);
     }
 
     private static void requireEqualMeasures(Map<ClaimRole, ContenderSettings> all) {

@@ -48,6 +48,13 @@ public record ContenderSettings(
                 require(
                         setter.apply(experiment, value) != null,
                         "tune(parameter, change, grid) needs a change that gives an experiment, got null");
+        Double rate = experiment == null ? null : experiment.rate();
+        require(
+                rate == null
+                        || sorted.stream().allMatch(value -> setter.apply(experiment, value)
+                                .hasRate(rate)),
+                "the learningRate " + rate + " needs a run that keeps it, got the tuning of the " + tuned
+                        + "; leave out one of the two");
         return new ContenderSettings(
                 name,
                 experiment,
@@ -63,6 +70,8 @@ public record ContenderSettings(
     }
 
     public ContenderSettings rates(double... values) {
+        if (experiment != null && !experiment.setup().hasLearningRate())
+            throw new IllegalArgumentException(experiment.setup().lacking("learningRate"));
         return tune("learning rate", ExperimentSettings::learningRate, values);
     }
 
@@ -84,6 +93,14 @@ public record ContenderSettings(
     /** The settings of an experiment, before tuning; none for a trial. */
     Stream<Setup> setup() {
         return Stream.ofNullable(experiment).map(ExperimentSettings::setup);
+    }
+
+    /** The experiment at each value of its grid; none for a trial. */
+    Stream<ExperimentSettings> variants() {
+        if (experiment == null || grid.isEmpty()) return Stream.ofNullable(experiment);
+        return grid.stream().map(value -> change.apply(experiment, value)
+                .with(ExperimentSettings::rate)
+                .to(experiment.rate()));
     }
 
     private Setup at(double value) {

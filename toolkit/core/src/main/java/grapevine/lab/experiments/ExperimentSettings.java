@@ -5,6 +5,7 @@ import static grapevine.base.Records.require;
 import grapevine.base.Change;
 import grapevine.base.Changeable;
 import grapevine.base.Component;
+import grapevine.base.Records;
 import grapevine.charts.card.CardPart;
 import grapevine.charts.card.HasCard;
 import grapevine.core.Algorithm;
@@ -12,50 +13,78 @@ import grapevine.data.Dataset;
 import grapevine.data.Source;
 import grapevine.lab.cards.ExperimentCard;
 import grapevine.lab.cards.LoadedData;
-import grapevine.lab.setup.ChosenLearningRate;
+import grapevine.lab.code.Text;
+import grapevine.lab.setup.Choice;
 import grapevine.lab.setup.ExperimentText;
 import grapevine.lab.setup.FromData;
+import grapevine.lab.setup.Learning;
 import grapevine.lab.setup.OwnTask;
 import grapevine.lab.setup.Setup;
 import grapevine.lab.setup.StartingWeights;
-import grapevine.lab.warnings.ReplacedTasks;
+import grapevine.simulation.Training;
+import grapevine.tasks.Agreement;
 import java.lang.ref.SoftReference;
+import java.lang.reflect.Constructor;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A {@link Setup}, with what its next changes and its runs need to know beside it. That is no part of {@code equals}, nor
  * of any key, file or picture.
  *
- * @param rate only for a warning; null unless {@code learningRate(eta)} has set the rate
- * @param partitionChosen then other data do not replace it, even if it equals the default
+ * <p>Some defaults follow another choice: the partition follows the data, and the learning rate and the local steps follow
+ * the algorithm. It remembers what the user has chosen, so that the order of the calls does not matter.
+ *
+ * @param rate that of {@code learningRate(eta)}; null: the algorithm's own
+ * @param namedRate that of a call such as {@code klAdam(eta)}, which ends with its algorithm; else null
+ * @param chosen the names of the settings that the user has chosen, even if they equal their defaults
  * @param tensorBoard null: none
  */
 public record ExperimentSettings(
-        Setup setup, ChosenLearningRate rate, boolean partitionChosen, Path tensorBoard, LoadedData loaded)
+        Setup setup, Double rate, Double namedRate, Set<String> chosen, Path tensorBoard, LoadedData loaded)
         implements Changeable<ExperimentSettings>, HasCard {
+    private static final String RATE = "learningRate", STEPS = "localSteps";
 
     public static ExperimentSettings of(Setup setup) {
-        return new ExperimentSettings(setup, null, false, null, LoadedData.NONE);
+        Set<String> chosen = Choice.all(setup).stream().map(Choice::axis).collect(Collectors.toUnmodifiableSet());
+        return new ExperimentSettings(setup, null, null, chosen, null, LoadedData.NONE);
     }
 
     /** Other settings, with this folder for TensorBoard. */
     public ExperimentSettings withSetup(Setup other) {
-        return new ExperimentSettings(other, null, false, tensorBoard, loaded);
+        return new ExperimentSettings(other, null, null, of(other).chosen, tensorBoard, loaded);
     }
 
     /** A copy in which the user has chosen one setting. */
     public <G extends Record, T> Change<ExperimentSettings, T> choose(Component<G, T> setting) {
         String axis = Component.name(setting);
         return value -> {
+            Set<String> all = new HashSet<>(chosen);
+            all.add(axis);
+            refuseDataBesideTask(value instanceof OwnTask own ? own : setup.learning(), all);
             Setup next = setup.with(axis, value);
-            if (setup.learning() instanceof OwnTask own && next.learning() instanceof FromData from)
-                ReplacedTasks.tell(own, axis, from);
-            boolean chosen = axis.equals("partition") || (partitionChosen && next.learning() instanceof FromData);
-            if (chosen && axis.equals("data"))
+            if (axis.equals("data") && all.contains("partition"))
                 next = next.with(FromData::partition)
                         .to(setup.data("data(source)").partition());
-            return new ExperimentSettings(next, rate, chosen, tensorBoard, loaded);
+            if (!all.contains(STEPS) && next.training().localSteps() != next.defaultLocalSteps())
+                next = next.with(Training::localSteps).to(next.defaultLocalSteps());
+            return new ExperimentSettings(next, rate, namedRate, Set.copyOf(all), tensorBoard, loaded);
         };
+    }
+
+    private static void refuseDataBesideTask(Learning learning, Set<String> chosen) {
+        if (!(learning instanceof OwnTask own)) return;
+        for (String axis : Records.components(new FromData()).keySet())
+            if (chosen.contains(axis))
+                throw new IllegalArgumentException(
+                        "the choice of " + axis + " needs clients that train a model on data, got "
+                                + (own.task() instanceof Agreement
+                                        ? "consensusOnly()"
+                                        : "the task " + Text.name(own.task().getClass()))
+                                + "; leave out one of the two");
     }
 
     /** With data that it loads at once. */
@@ -78,21 +107,60 @@ public record ExperimentSettings(
                 .to(weights);
     }
 
-    /** With an algorithm, and a warning if that discards the rate. */
+    /** With an algorithm, which gets the rate that was chosen before it. */
     public ExperimentSettings algorithm(Algorithm<?> algorithm) {
-        ExperimentSettings chosen = choose(Setup::algorithm).to(algorithm);
-        if (rate == null || rate.usedBy((Record) algorithm)) return chosen;
-        rate.warnDiscardedBy((Record) algorithm);
-        return chosen.with(ExperimentSettings::rate).to(null);
+        ExperimentSettings next = choose(Setup::algorithm)
+                .to(algorithm)
+                .with(ExperimentSettings::namedRate)
+                .to(null);
+        if (rate == null || !next.setup.hasLearningRate()) return next;
+        Object own = Records.components((Record) algorithm).get(RATE);
+        if (!own.equals(rate) && !own.equals(defaultRate(algorithm)))
+            throw new IllegalArgumentException(
+                    "learningRate(" + rate + ") needs a later algorithm without a rate of its own, got "
+                            + Text.of(algorithm) + "; leave out one of the two rates, or call learningRate(" + rate
+                            + ") after the algorithm to replace " + own);
+        return next.learningRate(rate);
     }
 
+    /** With an algorithm whose call names its rate, which replaces an earlier one. */
+    public ExperimentSettings algorithm(Algorithm<?> algorithm, double eta) {
+        return with(ExperimentSettings::rate)
+                .to(null)
+                .algorithm(algorithm)
+                .with(ExperimentSettings::namedRate)
+                .to(eta);
+    }
+
+    /** The rate that the constructor without arguments gives; null if there is none. */
+    private static Object defaultRate(Algorithm<?> algorithm) {
+        try {
+            Constructor<?> plain = algorithm.getClass().getDeclaredConstructor();
+            plain.setAccessible(true);
+            return Records.components((Record) plain.newInstance()).get(RATE);
+        } catch (ReflectiveOperationException none) {
+            return null;
+        }
+    }
+
+    /** With a rate for this algorithm and later ones. {@link ChoiceCheck} refuses it if none of them has one. */
     public ExperimentSettings learningRate(double eta) {
-        return new ExperimentSettings(
-                setup.hyperparameter("learningRate", eta),
-                new ChosenLearningRate(eta),
-                partitionChosen,
-                tensorBoard,
-                loaded);
+        Setup rated = setup.hasLearningRate() ? setup.hyperparameter(RATE, eta) : setup;
+        return new ExperimentSettings(rated, eta, null, chosen, tensorBoard, loaded);
+    }
+
+    /** Whether its algorithm steps with this rate. */
+    public boolean hasRate(double eta) {
+        return Double.valueOf(eta)
+                .equals(Records.components((Record) setup.algorithm()).get(RATE));
+    }
+
+    /** Refuses a seed of its own that is none of those with which a sweep or a claim runs it. */
+    public void requireSeedAmong(List<Long> seeds) {
+        require(
+                setup.seed() == 0 || seeds.contains(setup.seed()),
+                "seed(" + setup.seed() + ") needs to be one of the seeds that are run, got " + seeds
+                        + "; leave it out, or call seeds(" + setup.seed() + ")");
     }
 
     @Override

@@ -67,13 +67,15 @@ public record Choice(String axis, Object value, Object usual) {
         return Text.of(value).replaceFirst("^new ", "").replaceFirst("\\(\\)$", "");
     }
 
-    /** What defines an experiment: its graph, its algorithm, and all values that differ from the defaults. */
+    /** What defines an experiment: its graph, its algorithm with the local steps that it needs, and all other values that differ from the defaults. */
     public static List<Choice> all(Setup setup) {
         List<Choice> choices = new ArrayList<>();
         for (Choice one : withDefaults(setup))
             if (one.value instanceof List<?> list)
                 list.forEach(part -> choices.add(new Choice(one.axis, part, one.usual)));
-            else if (one.axis.equals("algorithm") || !Objects.equals(one.value, one.usual)) choices.add(one);
+            else if (one.axis.equals("algorithm")
+                    || (one.axis.equals("localSteps") && setup.defaultLocalSteps() > 1)
+                    || !Objects.equals(one.value, one.usual)) choices.add(one);
         return choices;
     }
 

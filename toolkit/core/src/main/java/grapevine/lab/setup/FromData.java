@@ -553,15 +553,6 @@ public record FromData(
         return rest;
     }
 
-    /** The number of different examples that the partition gives out, before any are held out. */
-    public int usedExamples(int clients, boolean pooled, RandomStreams streams) {
-        BitSet used = new BitSet();
-        for (int[] share :
-                pooled ? List.of(partition.pooled(dataset(streams).train().size())) : dealt(clients, streams))
-            for (int position : share) used.set(position);
-        return used.cardinality();
-    }
-
     private List<int[]> split(int clients, RandomStreams streams) {
         return withoutHeldOut(dealt(clients, streams), streams);
     }

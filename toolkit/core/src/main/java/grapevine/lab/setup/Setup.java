@@ -262,15 +262,28 @@ public record Setup(
     /** A copy whose algorithm has another value of this hyperparameter. */
     public Setup hyperparameter(String name, double value) {
         Record chosen = (Record) algorithm;
-        Class<?> type = chosen.getClass();
+        if (!(Records.components(chosen).get(name) instanceof Double))
+            throw new IllegalArgumentException(lacking(name));
+        return with(Setup::algorithm).to((Algorithm<?>) Records.with(chosen, name, value));
+    }
+
+    public boolean hasLearningRate() {
+        return Records.components((Record) algorithm).get("learningRate") instanceof Double;
+    }
+
+    /** The refusal of a hyperparameter that the algorithm does not have. */
+    public String lacking(String name) {
+        Class<?> type = algorithm.getClass();
         String remedy = type.getPackageName().equals(GossipSgd.class.getPackageName())
                 ? ""
                 : "; name the component " + name + ", as in record " + type.getSimpleName() + "(double " + name
                         + ", ...)";
-        require(
-                Records.components(chosen).get(name) instanceof Double,
-                "learningRate(eta) needs an algorithm with a " + name + ", got " + Text.of(chosen) + remedy);
-        return with(Setup::algorithm).to((Algorithm<?>) Records.with(chosen, name, value));
+        return "learningRate(eta) needs an algorithm with a " + name + ", got " + Text.of(algorithm) + remedy;
+    }
+
+    /** The local steps of an experiment that does not choose them. */
+    public int defaultLocalSteps() {
+        return training.trainWith().stream().anyMatch(LocalWork.class::isInstance) ? 1 : algorithm.defaultLocalSteps();
     }
 
     public Setup unsaved() {

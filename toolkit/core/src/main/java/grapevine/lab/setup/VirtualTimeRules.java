@@ -100,22 +100,25 @@ public record VirtualTimeRules(Setup setup) {
         return Timeline.endsEarly(setup.timing()) || Timeline.timed(setup.availability());
     }
 
-    /** A sentence for each measured file that may be taken for something else than it is. */
-    public List<String> warnings() {
+    /** The refusal of each measured file that can be read in two ways. */
+    public List<String> ambiguities() {
         List<String> all = new ArrayList<>();
         AvailabilityTrace trace = setup.availability().trace();
-        if (trace != null && trace.timed() == null && setup.timing().clocks() == null && setup.timed())
-            all.add(
-                    trace
-                            + " counts rounds, although this run has a virtual time. Call timed(true) on it to replay it by that time, or timed(false) if its numbers are rounds.");
+        if (trace != null
+                && trace.timed() == null
+                && setup.timing().clocks() == null
+                && setup.timed()
+                && !(setup.graphs() instanceof SamplingProtocol))
+            all.add("trace(trace) needs to know its unit in a run with a virtual time, got " + trace
+                    + "; call timed(true) on it to replay it by that time, or timed(false) if its numbers are rounds");
         if (setup.served() && !(setup.graphs() instanceof SamplingProtocol))
             GraphMatching.matrices(setup)
                     .filter(matrix ->
                             matrix.server() == null && matrix.values().get(0).size() > 1)
                     .forEach(
                             matrix -> all.add(
-                                    "The diagonal of " + matrix
-                                            + " is taken for the links to the server, but in a measurement it is each machine's link to itself. Call serverAt(name) on it, or give one value per client."));
+                                    "federated(clients, participants) needs the links to its server, got " + matrix
+                                            + ", which has those between all machines; call serverAt(name) on it, or give one value per client"));
         return all;
     }
 }

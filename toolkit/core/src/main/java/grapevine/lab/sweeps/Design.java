@@ -125,15 +125,23 @@ public record Design<E>(List<Factor> factors, Map<String, List<UnaryOperator<E>>
                 .toList();
     }
 
-    /** The first two combinations that a factor makes different, but that have the same outcome. */
-    Optional<List<Integer>> replaced(Factor factor, E base, IntFunction<?> outcome) {
-        int k = factors.indexOf(factor);
+    /** The first two values of a factor that make different experiments, but always have the same outcome. */
+    Optional<List<Level>> merged(Factor factor, E base, IntFunction<?> outcome) {
+        int k = factors.indexOf(factor), values = factor.levels().size();
         Design<E> upTo = new Design<>(factors.subList(0, k + 1), changes);
+        int[] firstCells =
+                IntStream.range(0, (int) size()).filter(c -> index(c, k) == 0).toArray();
         Map<List<?>, Integer> first = new HashMap<>();
-        for (int c = 0; c < size(); c++) {
-            Integer same = first.putIfAbsent(List.of(c - index(c, k) * stride(k), outcome.apply(c)), c);
-            if (same != null && !upTo.apply(base, same / stride(k)).equals(upTo.apply(base, c / stride(k))))
-                return Optional.of(List.of(same, c));
+        for (int value = 0; value < values; value++) {
+            int offset = value * stride(k);
+            Integer same = first.putIfAbsent(
+                    IntStream.of(firstCells)
+                            .mapToObj(c -> outcome.apply(c + offset))
+                            .toList(),
+                    value);
+            if (same != null && !upTo.apply(base, same).equals(upTo.apply(base, value)))
+                return Optional.of(
+                        List.of(factor.levels().get(same), factor.levels().get(value)));
         }
         return Optional.empty();
     }

@@ -2,7 +2,6 @@ package grapevine.lab.sweeps;
 
 import static grapevine.base.Records.require;
 
-import grapevine.base.Notice;
 import grapevine.base.Quoted;
 import grapevine.base.Records;
 import grapevine.charts.tidy.Factor;
@@ -10,11 +9,11 @@ import grapevine.charts.tidy.Level;
 import grapevine.charts.tidy.PlotData;
 import grapevine.core.evaluation.DerivedMetrics;
 import grapevine.lab.code.Text;
+import grapevine.lab.experiments.ExperimentSettings;
 import grapevine.lab.setup.Setup;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -22,7 +21,6 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -151,74 +149,49 @@ final class FactorRules {
     }
 
     /**
-     * Rejects a factor that has no effect or that tuning undoes, and warns of other values that are replaced.
+     * Rejects a factor that has no effect, or whose choice is replaced in all runs.
      *
-     * @param settings those of any experiment
-     * @param setup those with which each cell and variant runs
+     * @param setup the settings with which each cell and variant runs
      */
-    static <E> void checkEffects(
-            Design<E> design,
-            Design<E> tuned,
-            E base,
-            Function<E, Setup> settings,
-            BiFunction<Integer, Integer, Setup> setup) {
-        requireEffect(design, tuned, setup);
+    static void checkEffects(SweepSettings sweep, BiFunction<Integer, Integer, Setup> setup) {
+        Design<ExperimentSettings> design = sweep.design(), tuned = sweep.tunedFactors();
+        if (sweep.varied()) requireEffect(design, tuned, setup);
         int variants = (int) tuned.size();
-        ReplacedSettings replaced = new ReplacedSettings(
-                design,
-                tuned,
-                base,
-                settings,
-                IntStream.range(0, (int) (design.size() * variants))
-                        .mapToObj(k -> setup.apply(k / variants, k % variants))
-                        .toList());
-        Stream.concat(design.factors().stream(), tuned.factors().stream())
-                .filter(factor -> !factor.isSettingOrAlgorithm())
-                .forEach(factor -> requireNotTuned(factor, replaced.of(factor), tuned));
-        Set<String> untrue = new LinkedHashSet<>();
-        for (int cell = 0; cell < design.size(); cell++)
-            for (int variant = 0; variant < tuned.size(); variant++)
-                for (Level level : design.levels(cell).values())
-                    if (ValueLabels.contradicts(
-                            level, (Record) setup.apply(cell, variant).algorithm())) untrue.add(level.label());
-        if (!untrue.isEmpty())
-            Notice.REPLACED_SETTING.print("warning: a later factor or the tuning replaces a value in "
-                    + String.join("; ", untrue) + "; labels(labels) gives them names that stay true.");
+        List<Setup> all = IntStream.range(0, (int) (design.size() * variants))
+                .mapToObj(k -> setup.apply(k / variants, k % variants))
+                .toList();
+        ReplacedSettings replaced = new ReplacedSettings(design, tuned, sweep.base(), ExperimentSettings::setup, all);
+        for (Factor factor : Stream.concat(design.factors().stream(), tuned.factors().stream())
+                .toList())
+            for (ReplacedSettings.Found found : replaced.of(factor))
+                require(
+                        mayBeReplaced(factor, found),
+                        "run(rounds) needs factors that leave the others as they are, but " + words(factor, found)
+                                + "; set it in only one of them");
         for (Factor factor : design.factors())
-            design.replaced(factor, base, cell -> setup.apply(cell, 0))
-                    .ifPresentOrElse(
-                            cells -> Notice.REPLACED_SETTING.print("warning: "
-                                    + cells.stream()
-                                            .map(cell -> '"'
-                                                    + SeedRuns.name(
-                                                            design.levels(cell).values())
-                                                    + '"')
-                                            .collect(Collectors.joining(" and "))
-                                    + " are the same runs, since a later factor or the tuning replaces what "
-                                    + Quoted.of(factor.name()) + " has set."),
-                            () -> warnOfParts(factor, replaced.of(factor)));
+            design.merged(factor, sweep.base(), cell -> all.get(cell * variants))
+                    .ifPresent(levels -> {
+                        throw new IllegalArgumentException("run(rounds) needs different runs for \""
+                                + Quoted.of(levels.getFirst().label())
+                                + "\" and \"" + Quoted.of(levels.getLast().label())
+                                + "\", got a later factor or rates that replace what "
+                                + Quoted.of(factor.name()) + " has set; set it in only one of them");
+                    });
+        for (int k = 0; k < all.size(); k++)
+            for (Level level : design.levels(k / variants).values())
+                require(
+                        !ValueLabels.contradicts(level, (Record) all.get(k).algorithm()),
+                        "run(rounds) needs labels that stay true, got " + level.label()
+                                + ", in which a later factor or the tuning replaces a value; call labels(labels)");
     }
 
-    /** A table would name a value that no run has had. */
-    private static void requireNotTuned(Factor factor, List<ReplacedSettings.Found> replaced, Design<?> tuned) {
-        for (ReplacedSettings.Found found : replaced)
-            require(
-                    found.by().filter(tuned.factors()::contains).isEmpty(),
-                    "run(rounds) needs tuned factors that leave the others as they are, but " + words(factor, found)
-                            + "; set it in only one of them");
-    }
-
-    /** An algorithm is meant to overrule its setting, and to get other hyperparameters; so is a lone one of either. */
-    private static void warnOfParts(Factor factor, List<ReplacedSettings.Found> replaced) {
-        replaced.stream()
-                .filter(found -> !factor.isSettingOrAlgorithm()
-                        || (factor.levels().size() > 1
-                                && !found.path().get(0).equals("algorithm")
-                                && found.by()
-                                        .filter(Factor::isSettingOrAlgorithm)
-                                        .isEmpty()))
-                .findFirst()
-                .ifPresent(found -> Notice.REPLACED_SETTING.print("warning: " + words(factor, found) + "."));
+    /** An algorithm is meant to get other hyperparameters, and a lone setting is like the sweep's own experiment. */
+    private static boolean mayBeReplaced(Factor factor, ReplacedSettings.Found found) {
+        boolean lone = factor.levels().size() == 1,
+                ofAlgorithm = found.path().getFirst().equals("algorithm");
+        return factor.isSettingOrAlgorithm()
+                ? lone || ofAlgorithm
+                : lone && found.path().equals(List.of("algorithm"));
     }
 
     private static String words(Factor factor, ReplacedSettings.Found found) {

@@ -6,6 +6,7 @@ import grapevine.graph.Topology;
 import grapevine.lab.code.Text;
 import grapevine.lab.setup.Setup;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,10 +20,11 @@ import java.util.stream.Stream;
 
 /**
  * Finds a setting that one factor of a sweep chooses and a later one replaces. It follows the settings of all combinations
- * from factor to factor. Where two differ only by the earlier factor, each difference between them has to last.
+ * from factor to factor. Where two differ only by the earlier factor, each difference between them has to last
+ * in at least one combination.
  */
 final class ReplacedSettings {
-    private final List<Factor> factors;
+    private final List<Factor> factors, tuned;
     private final List<List<Setup>> stages = new ArrayList<>(); // before each factor, after the last, and as they run
 
     /**
@@ -37,6 +39,7 @@ final class ReplacedSettings {
     <E> ReplacedSettings(Design<E> design, Design<E> tuned, E base, Function<E, Setup> setup, List<Setup> finished) {
         factors = Stream.concat(design.factors().stream(), tuned.factors().stream())
                 .toList();
+        this.tuned = tuned.factors();
         List<E> made = List.of(base);
         stages.add(List.of(setup.apply(base)));
         for (Factor factor : factors) {
@@ -59,21 +62,20 @@ final class ReplacedSettings {
             int each = after.size() / before.size(),
                     stride = after.size() / stages.get(k + 1).size();
             Optional<Factor> by = factors.stream().skip(later).findFirst();
+            Set<List<String>> lost = new LinkedHashSet<>(), kept = new HashSet<>();
             for (int c = 0; c < after.size(); c++) {
-                List<List<String>> lost = List.of();
-                if (values == 1) // there is no other value to differ from
-                lost = common(
-                        differences(
-                                stages.get(k).get(c / stride), stages.get(k + 1).get(c / stride)),
-                        differences(before.get(c / each), after.get(c)),
-                        true);
-                else if (c / stride % values > 0)
-                    lost = common(
-                            differences(before.get((c - stride) / each), before.get(c / each)),
-                            differences(after.get(c - stride), after.get(c)),
-                            false);
-                lost.forEach(path -> found.add(new Found(path, by)));
+                if (values > 1 && c / stride % values == 0) continue;
+                boolean lone = values == 1; // there is no other value to differ from
+                List<List<String>> set = lone
+                        ? differences(
+                                stages.get(k).get(c / stride), stages.get(k + 1).get(c / stride))
+                        : differences(before.get((c - stride) / each), before.get(c / each));
+                List<List<String>> now = differences(lone ? before.get(c / each) : after.get(c - stride), after.get(c));
+                lost.addAll(common(set, now, lone));
+                kept.addAll(common(set, now, !lone));
             }
+            if (by.filter(tuned::contains).isEmpty()) lost.removeAll(kept); // tuning may choose any of its values
+            lost.forEach(path -> found.add(new Found(path, by)));
         }
         return List.copyOf(found);
     }

@@ -3,8 +3,6 @@ package grapevine.lab.sweeps;
 import static grapevine.base.Records.require;
 
 import grapevine.base.Changeable;
-import grapevine.base.Notice;
-import grapevine.base.Quoted;
 import grapevine.charts.tidy.Factor;
 import grapevine.charts.tidy.Level;
 import grapevine.core.History;
@@ -37,6 +35,7 @@ import java.util.stream.IntStream;
  * @param rounds the most that a run has
  * @param tuned the learning rates that are reused
  * @param kept the derived metrics that are published
+ * @param choices refuses those that no run uses; null for the sweep of a picture
  * @param varied whether {@code vary(...)} or {@code tune(...)} has added a factor
  */
 public record SweepPlan(
@@ -47,10 +46,10 @@ public record SweepPlan(
         int rounds,
         List<TunedRates> tuned,
         List<String> kept,
+        SweepChoices choices,
         boolean varied,
         RunPlaces places)
         implements Changeable<SweepPlan> {
-    private static final double ANY_RATE = 0.00123456; // stands for the one that tuning will choose
 
     /**
      * One combination of the factors.
@@ -72,7 +71,7 @@ public record SweepPlan(
                 .mapToObj(sweep::variants)
                 .toList();
         check(sweep, cells);
-        noteOwnRates(sweep);
+        SweepChoices choices = sweep.listed().isEmpty() ? SweepChoices.of(sweep, cells) : null;
         List<Factor> factors = Pivot.completed(sweep.design().factors(), () -> onlyAlgorithm(cells));
         Design<?> table = Design.of(factors);
         return new SweepPlan(
@@ -85,6 +84,7 @@ public record SweepPlan(
                 rounds,
                 sweep.tuned(),
                 sweep.kept(),
+                choices,
                 sweep.varied(),
                 sweep.places());
     }
@@ -112,7 +112,9 @@ public record SweepPlan(
         return new CellPlan(
                 levels,
                 variants,
-                sweep.rates().length == 1 ? sweep.rates()[0] : sweep.tunedElsewhere(levels),
+                !all.getFirst().setup().hasLearningRate()
+                        ? Double.NaN
+                        : sweep.rates().length == 1 ? sweep.rates()[0] : sweep.tunedElsewhere(levels),
                 sweep.budgets().getOrDefault(setting, Job.UNLIMITED),
                 all.get(0).tensorBoard() != null
                         ? all.get(0).tensorBoard()
@@ -156,19 +158,6 @@ public record SweepPlan(
                 cells.stream()
                         .flatMap(cell ->
                                 Collections.nCopies(runs, cell.get(0).setup().checkpointEvery()).stream()));
-        if (sweep.varied())
-            FactorRules.checkEffects(
-                    sweep.design(), sweep.tunedFactors(), sweep.base(), ExperimentSettings::setup, (cell, variant) -> {
-                        Setup seeded = cells.get(cell)
-                                .get(variant)
-                                .setup()
-                                .with(Setup::seed)
-                                .to(0L);
-                        boolean rated = sweep.rates().length > 0
-                                || !Double.isNaN(
-                                        sweep.tunedElsewhere(sweep.design().levels(cell)));
-                        return rated ? seeded.hyperparameter("learningRate", ANY_RATE) : seeded;
-                    });
     }
 
     private static void requireEqualParticipation(List<List<ExperimentSettings>> cells) {
@@ -184,16 +173,9 @@ public record SweepPlan(
                         + byShare.values().stream().limit(2).map(Topology::name).toList() + "; use run(rounds)");
     }
 
-    private static void noteOwnRates(SweepSettings sweep) {
-        if (sweep.tuned().isEmpty()) return;
-        List<String> untuned = IntStream.range(0, (int) sweep.design().size())
-                .mapToObj(sweep.design()::levels)
-                .filter(levels -> Double.isNaN(sweep.tunedElsewhere(levels)))
-                .map(levels -> levels.isEmpty() ? "the experiment" : SeedRuns.name(List.copyOf(levels.values())))
-                .toList();
-        if (!untuned.isEmpty())
-            Notice.TUNING.print("ratesOf(results) has no learning rate for these, which keep their own: "
-                    + Quoted.of(String.join("; ", untuned)) + ".");
+    /** The grid of a cell; empty if its algorithm has no learning rate. */
+    double[] rates(CellPlan cell) {
+        return cell.variants().getFirst().setup().hasLearningRate() ? described.rates() : new double[0];
     }
 
     long[] seeds() {

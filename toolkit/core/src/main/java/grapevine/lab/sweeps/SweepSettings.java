@@ -3,7 +3,6 @@ package grapevine.lab.sweeps;
 import static grapevine.base.Records.require;
 
 import grapevine.base.Changeable;
-import grapevine.base.Notice;
 import grapevine.base.Quoted;
 import grapevine.charts.card.CardPart;
 import grapevine.charts.card.HasCard;
@@ -44,6 +43,7 @@ import java.util.stream.Stream;
  * @param targets those of the goal and of the kept metrics, whose exact rounds the runs find
  * @param listed the experiments of a picture, cell by cell; else empty
  * @param budgets the bytes that the runs of some settings may send
+ * @param whole the factors before {@code where} has left values out; null: it has not
  * @param steps the local steps of each client in a run; null: runs are counted in rounds
  */
 public record SweepSettings(
@@ -62,6 +62,7 @@ public record SweepSettings(
         List<ExperimentSettings> listed,
         RunPlaces places,
         Map<String, Long> budgets,
+        Design<ExperimentSettings> whole,
         Integer steps)
         implements Changeable<SweepSettings>, HasCard {
     private static final int MOST_RUNS = 100_000;
@@ -83,6 +84,7 @@ public record SweepSettings(
                 List.of(),
                 RunPlaces.here(),
                 Map.of(),
+                null,
                 null);
     }
 
@@ -160,6 +162,7 @@ public record SweepSettings(
 
     /** Sets a hyperparameter in each algorithm that has one of this name. */
     public static BiFunction<ExperimentSettings, Double, ExperimentSettings> setter(String hyperparameter) {
+        if ("learningRate".equals(hyperparameter)) return ExperimentSettings::learningRate;
         return (e, value) -> e.choose(Setup::algorithm).to((Algorithm<?>)
                 FactorRules.withHyperparameter((Record) e.setup().algorithm(), hyperparameter, value));
     }
@@ -175,7 +178,12 @@ public record SweepSettings(
                 design.where(Arguments.required("where", factor), Arrays.asList(Arguments.required("where", values)));
         Map<String, Long> limits = new LinkedHashMap<>(budgets);
         if (hasSettings()) limits.keySet().retainAll(some.names(Factor.SETTING));
-        return with(SweepSettings::design).to(some).with(SweepSettings::budgets).to(limits);
+        return with(SweepSettings::design)
+                .to(some)
+                .with(SweepSettings::budgets)
+                .to(limits)
+                .with(SweepSettings::whole)
+                .to(whole == null ? design : whole);
     }
 
     public SweepSettings untilBytes(String setting, double bytes) {
@@ -206,14 +214,6 @@ public record SweepSettings(
     }
 
     public SweepSettings ratesOf(List<TunedRates> others) {
-        others.stream()
-                .flatMap(other -> other.pivot().tuned().stream())
-                .distinct()
-                .filter(factor -> tunedFactors.factor(factor).isEmpty())
-                .forEach(
-                        factor -> Notice.DOUBTFUL_TUNING.print(
-                                "warning: ratesOf(results) takes the rates, but not the tuned " + Quoted.of(factor)
-                                        + "; call tune for it before ratesOf, or give the algorithm the value in results.rates()."));
         return with(SweepSettings::tuned).to(others).with(SweepSettings::rates).to(new double[0]);
     }
 
@@ -292,7 +292,6 @@ public record SweepSettings(
         require(
                 design.names(call).stream().noneMatch(name::equalsIgnoreCase),
                 call + "(name, change) needs a new name, got " + Quoted.of(name) + " again");
-        if (call.equals("algorithm")) ColumnNames.check(call, name, ColumnNames.OF_SWEEPS);
         return with(SweepSettings::design)
                 .to(design.plus(call, List.of(Level.category(name)), List.of(change)))
                 .with(SweepSettings::latest)

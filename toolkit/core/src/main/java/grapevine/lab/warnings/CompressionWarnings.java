@@ -1,69 +1,24 @@
 package grapevine.lab.warnings;
 
-import grapevine.channel.Choco;
-import grapevine.channel.TopK;
 import grapevine.core.Compression;
 import grapevine.core.MessageKind;
 import grapevine.lab.code.Text;
 import grapevine.lab.setup.Setup;
 import grapevine.simulation.state.AlgorithmUsage.Sent;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/** Checks what a compression declares against the messages to which it applies. */
-record CompressionWarnings(Setup setup, ObservedRun run) {
+/** Says where the error of a compression can grow. */
+final class CompressionWarnings {
 
-    List<String> warnings() {
-        Compression compression = setup.channel().compress();
-        if (compression == null) return List.of();
-        if (run.usage().none(Sent::compressed))
-            return List.of(
-                    call() + " has had no effect, since " + algorithm() + " has sent only integers or counters.");
-        return Stream.of(unusedStep(compression), innerStep(compression), growingError(compression))
-                .flatMap(Optional::stream)
-                .toList();
-    }
-
-    private String call() {
-        return "compress(" + Text.of(setup.channel().compress()) + ")";
-    }
-
-    private String algorithm() {
-        return Text.name(setup.algorithm().getClass());
-    }
-
-    private Optional<String> unusedStep(Compression compression) {
-        if (compression.step() == 1 || !run.usage().none(Sent::stepped)) return Optional.empty();
-        return chosenStep(
-                compression,
-                setup.served()
-                        ? "a server merges the uploads as they arrive"
-                        : algorithm() + " takes each message as it arrives");
-    }
-
-    private static Optional<String> innerStep(Compression compression) {
-        return compression instanceof Choco choco
-                ? chosenStep(choco.compressor(), "Choco uses its own")
-                : Optional.empty();
-    }
-
-    /** Nobody needs to hear of a gamma that a constructor has filled in. */
-    private static Optional<String> chosenStep(Compression compression, String reason) {
-        boolean filledIn =
-                compression.step() == 1 || (compression instanceof TopK top && top.gamma() == top.fraction());
-        return filledIn ? Optional.empty() : Optional.of(noStep(compression, reason));
-    }
-
-    private static String noStep(Compression compression, String reason) {
-        return "The gamma of " + Text.of(compression) + " has no effect, since " + reason + ".";
-    }
+    private CompressionWarnings() {}
 
     /** An error in an update is made once. In a model or a memory, it is compressed again and grows. */
-    private Optional<String> growingError(Compression compression) {
-        if (!run.usage().any(Sent::compressed) || !(compression.squaredError(run.weights()) >= 1))
-            return Optional.empty();
-        String large = call() + " can make an error as large as what it compresses, so ";
+    static Optional<String> of(Setup setup, ObservedRun run) {
+        Compression compression = setup.channel().compress();
+        if (compression == null
+                || !run.usage().any(Sent::compressed)
+                || !(compression.squaredError(run.weights()) >= 1)) return Optional.empty();
+        String large = "compress(" + Text.of(compression) + ") can make an error as large as what it compresses, so ";
         if (compression.remembers())
             return Optional.of(
                     large + "its error feedback may diverge at any learning rate; choose a finer compressor.");

@@ -3,23 +3,27 @@ package grapevine.lab.warnings;
 import grapevine.base.Change;
 import grapevine.channel.Availability;
 import grapevine.core.ScheduledAttack;
+import grapevine.graph.RandomEdges;
+import grapevine.graph.SamplingProtocol;
 import grapevine.graph.Topology;
 import grapevine.lab.code.Text;
 import grapevine.lab.setup.Setup;
 import grapevine.lab.setup.VirtualTimeRules;
 import grapevine.simulation.Mixing;
+import grapevine.simulation.plan.OnlineTimes;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Checks an experiment against the preconditions that its defence declares. */
-record DefenceWarnings(Setup setup, ObservedRun run) {
+record DefenceWarnings(Setup setup) {
     private static final int ROUNDS = 100; // whose neighbours or participants are drawn in advance
 
     List<String> warnings() {
-        return Stream.of(asymmetric(), tooFewRows(), tooManyAttackers())
+        return Stream.of(tooFewRows(), tooManyAttackers(), idleAttack())
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -116,11 +120,40 @@ record DefenceWarnings(Setup setup, ObservedRun run) {
         }
     }
 
-    private Optional<String> asymmetric() {
-        if (!setup.served() || setup.consensus() == null || !OperatorSymmetry.isBroken(setup, run.weights()))
-            return Optional.empty();
-        return Optional.of(Text.name(setup.consensus().getClass())
-                + " treats its first row differently, which at a server is the first participant's; to centre on the"
-                + " server's model, let promises() return Set.of(Promise.MERGES_MODELS).");
+    /** Who attacks follows from the seed, so another seed may do. */
+    private Optional<String> idleAttack() {
+        return setup.attack() != null && (attackersSitOut() || attackersAreCutOff())
+                ? Optional.of("The attack has no effect, since no attacker takes part in its rounds with seed "
+                        + setup.seed() + ".")
+                : Optional.empty();
+    }
+
+    /** A server may not draw the attackers in the few rounds of a timed attack. */
+    private boolean attackersSitOut() {
+        ScheduledAttack attack = ScheduledAttack.of(setup.attack().attack());
+        if (!setup.served()
+                || new VirtualTimeRules(setup).decidesParticipants()
+                || setup.graphs() instanceof SamplingProtocol
+                || attack.until() - attack.from() > Setup.LOOK_AHEAD) return false;
+        BitSet attackers = setup.attack().among(setup.topology().clients(), setup.streams());
+        Mixing mixing = setup.network().mixing();
+        return IntStream.range(attack.from(), attack.until())
+                .mapToObj(t -> mixing.at(setup.streams(), t, 0).topology())
+                .noneMatch(graph -> graph.participants() > 0
+                        && IntStream.of(graph.participating()).anyMatch(attackers::get));
+    }
+
+    private boolean attackersAreCutOff() {
+        if (setup.availability().crash().isEmpty() && setup.availability().trace() == null) return false;
+        Topology graph = setup.graph();
+        OnlineTimes online = setup.onlineTimes();
+        IntPredicate alive = i -> !online.client(i).isEmpty();
+        boolean anyLink =
+                graph.participants() > 0 || !(setup.graphs() == null || setup.graphs() instanceof RandomEdges);
+        return setup.attack().among(graph.clients(), setup.streams()).stream()
+                .filter(alive)
+                .noneMatch(j -> anyLink
+                        || IntStream.range(0, graph.clients()).filter(alive).anyMatch(i -> graph.neighbors(i)
+                                .contains(j)));
     }
 }

@@ -6,7 +6,6 @@ import grapevine.core.traits.Condition;
 import grapevine.core.traits.Guarantee;
 import grapevine.graph.RandomEdges;
 import grapevine.graph.Topology;
-import grapevine.graph.UniformWeights;
 import grapevine.lab.code.Text;
 import grapevine.lab.setup.OwnTask;
 import grapevine.lab.setup.Setup;
@@ -92,23 +91,6 @@ record VoidedGuarantees(Setup setup, ObservedRun run) {
         return message.mixed()
                 && CompressionWarnings.sumsModels(message)
                 && setup.channel().delay() == 0;
-    }
-
-    /** Other rules whose columns do not sum to 1 are chosen for just that effect. */
-    Optional<String> weightedLosses() {
-        boolean weighted = setup.mixing() instanceof UniformWeights
-                && setup.graphs() == null
-                && !setup.centralized()
-                && !setup.served()
-                && setup.timing().clocks() == null
-                && run.usage().weighted()
-                && run.usage().any(message -> !message.shares())
-                && !setup.weights().columnsSumToOne()
-                && voided().isEmpty();
-        if (!weighted) return Optional.empty();
-        return Optional.of(
-                "Under UniformWeights, clients with more neighbours count for more, so training minimises a weighted"
-                        + " sum of the losses; leave out mixing(weights) to count all alike, or keep these with mixing(MixingMatrix.uniform(graph)).");
     }
 
     private Optional<String> voided(String goal, Condition... conditions) {

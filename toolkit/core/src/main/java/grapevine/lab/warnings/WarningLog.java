@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 public final class WarningLog {
     private final Consumer<String> lines, notes;
     private final Set<String> known = new HashSet<>();
+    private Consumer<ObservedRun> check = run -> {};
 
     /** Prints its warnings and notes at once. */
     public WarningLog() {
@@ -24,6 +25,12 @@ public final class WarningLog {
     /** Takes the warnings of another log as printed. */
     public WarningLog after(WarningLog earlier) {
         known.addAll(earlier.known);
+        return this;
+    }
+
+    /** Shows a run to this check, which may refuse it, whenever more is known of it. */
+    public WarningLog checkedBy(Consumer<ObservedRun> other) {
+        check = other;
         return this;
     }
 
@@ -43,6 +50,7 @@ public final class WarningLog {
 
     /** Prints what is new. */
     public synchronized void print(OptionWarnings.Findings findings) {
+        findings.run().ifPresent(check);
         print(findings.warnings());
         findings.notes().forEach(this::note);
     }

@@ -1,2 +1,2 @@
-/** Finds the settings that will not do what their user expects. */
+/** Warns of settings that can run but void a guarantee, which nobody can make right. */
 package grapevine.lab.warnings;

@@ -70,7 +70,7 @@ class ChecklistTest {
     void aSeedThatTheSweepReplacesIsNotPrinted() {
         Experiment ring = Experiment.ring(3).consensusOnly();
         Results results =
-                Sweep.of(ring.seed(7)).algorithm("plain", e -> e).seeds(1, 2).run(1);
+                Sweep.of(ring.seed(2)).algorithm("plain", e -> e).seeds(1, 2).run(1);
         assertHas(results.checklist(), "  - plain: `" + ring + "`");
     }
 

@@ -12,6 +12,7 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import grapevine.Experiment;
 import grapevine.Run;
+import grapevine.Unchecked;
 import grapevine.algorithms.GradientTracking;
 import grapevine.algorithms.PushSum;
 import grapevine.attacks.SignFlip;
@@ -116,7 +117,7 @@ class LookInsideTest {
     @ParameterizedTest
     @MethodSource("averaging")
     void theMessagesAndTheirWeightsExplainEachRound(Experiment experiment) {
-        Run run = experiment.run(1);
+        Run run = Unchecked.run(experiment, 1);
         for (int round = 0; round < 8; round++) {
             double[][] before = run.models(), after = run.run(1).models();
             for (int i = 0; i < 5; i++) {

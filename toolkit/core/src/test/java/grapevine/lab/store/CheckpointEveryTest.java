@@ -13,6 +13,7 @@ import grapevine.Comparison;
 import grapevine.Experiment;
 import grapevine.Run;
 import grapevine.Sweep;
+import grapevine.Unchecked;
 import grapevine.algorithms.NonlinearGossip;
 import grapevine.channel.ExponentialTime;
 import grapevine.core.Algorithm;
@@ -343,7 +344,7 @@ class CheckpointEveryTest {
         given.resume(saved).close();
         Dataset renamed = new Dataset(first.name(), second.shape(), second.classes(), second.train(), second.test());
         assertTrue(Refusals.refusal(() -> pair.data(renamed).resume(saved)).startsWith(needs));
-        Experiment far = pair.consensusOnly().seed(9007199254740993L);
+        Experiment far = Unchecked.withoutData(pair).consensusOnly().seed(9007199254740993L);
         far.run(1).save(saved).close();
         assertTrue(Refusals.refusal(() -> far.seed(9007199254740992L).resume(saved))
                 .startsWith(needs));

@@ -1,5 +1,6 @@
 package grapevine.lab.warnings;
 
+import static grapevine.fixtures.SmallTasks.refused;
 import static grapevine.fixtures.StandardError.warningsOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,14 +13,12 @@ import grapevine.Experiment;
 import grapevine.MessageKindsTest;
 import grapevine.Run;
 import grapevine.Sweep;
-import grapevine.algorithms.AdomPlus;
 import grapevine.algorithms.DFedSam;
 import grapevine.algorithms.FedAvg;
 import grapevine.algorithms.FedNova;
 import grapevine.algorithms.GossipLangevin;
 import grapevine.algorithms.GradientTracking;
 import grapevine.algorithms.LocalOnly;
-import grapevine.algorithms.Monna;
 import grapevine.algorithms.NonlinearGossip;
 import grapevine.algorithms.PushSum;
 import grapevine.attacks.LabelFlip;
@@ -82,20 +81,19 @@ class OptionWarningsTest {
     }
 
     @Test
-    void anOptionWithoutEffectSaysSo() {
-        warns(
-                "schedule(new CosineDecay(9)) has had no effect, since AdomPlus has not called round.scheduled(learningRate).",
-                RING.algorithm(new AdomPlus()).schedule(new CosineDecay(9)));
-        warns(
-                "mixing(weights) has no effect, since Monna does not use the mixing weights.",
-                RING.algorithm(new Monna()).mixing(new UniformWeights()));
-        warns("differentStarts() has no effect, since Quadratic does not start at random.", RING.differentStarts());
-        warns(
-                "drop(0.1) has had no effect, since OptionWarningsTest.ForgetsToMix has sent no messages.",
-                LOSSY.algorithm(new ForgetsToMix()));
-        warns(
-                "The gamma of new TopK(0.5, 0.2) has no effect, since Choco uses its own.",
-                RING.channel(c -> c.compress(new Choco(new TopK(0.5, 0.2), 0.3))));
+    void anOptionWithoutEffectIsRefused() {
+        String one = "; leave out one of the two";
+        refused("differentStarts() needs a random start, got the task Quadratic" + one, () -> RING.differentStarts()
+                .run(0));
+        refused(
+                "drop(0.1) needs an algorithm that sends messages, got OptionWarningsTest.ForgetsToMix" + one,
+                () -> LOSSY.algorithm(new ForgetsToMix()).run(3));
+        refused(
+                "duplicate(0.1) needs an algorithm that adds up all that arrives, got GossipSgd" + one,
+                () -> RING.channel(c -> c.duplicate(0.1)).run(3));
+        refused("the gamma of new TopK(0.5, 0.2) needs to be the only one, got that of Choco" + one, () -> RING.channel(
+                        c -> c.compress(new Choco(new TopK(0.5, 0.2), 0.3)))
+                .run(0));
     }
 
     record ForgetsToMix() implements Algorithm<LocalOnly.State> {
@@ -143,10 +141,10 @@ class OptionWarningsTest {
     @Test
     void aServerNamesOwnCodeThatItCannotServe() {
         Experiment server = RING.topology(Topology.federated(4, 4));
-        warns(
-                "OptionWarningsTest.Clipped treats its first row differently, which at a server is the first participant's; to centre on the"
-                        + " server's model, let promises() return Set.of(Promise.MERGES_MODELS).",
-                server.consensus(new Clipped(1)));
+        refused(
+                "federated(clients, participants) needs an operator that treats all rows alike, got OptionWarningsTest.Clipped,"
+                        + " which favours the first; to centre on the server's model, let promises() return Set.of(Promise.MERGES_MODELS)",
+                () -> server.consensus(new Clipped(1)).run(0));
         assertEquals(List.of(), said(server.consensus(new Clipped(1e9))));
         warns(
                 "MessageKindsTest.Updates is meant to keep the clients' models equal, but that is not guaranteed with localSteps(2).",
@@ -188,21 +186,22 @@ class OptionWarningsTest {
     }
 
     @Test
-    void aForkNamesFaultsInItsPast() {
-        String past = " lies before the fork at round 10, since rounds count from the start of the first run; ";
+    void aForkRefusesFaultsInItsPast() {
+        String needs = " needs to lie after the fork at round 10, got ",
+                counted = "; rounds count from the start of the first run";
         try (Run run = RING.run(10)) {
-            warnsOnce(
-                    "split(0, 5, 1)" + past + "it has no effect.",
-                    () -> run.fork(e -> e.availability(a -> a.split(0, 5, 1))).close());
-            warnsOnce("crash(5, 1)" + past + "the crash happens now.", () -> run.fork(
-                            e -> e.availability(a -> a.crash(5, 1).split(10, 12, 2)))
-                    .close());
+            refused(
+                    "split(from, to, clients)" + needs + "0 to 5" + counted,
+                    () -> run.fork(e -> e.availability(a -> a.split(0, 5, 1))));
+            refused(
+                    "crash(round, clients)" + needs + 5 + counted,
+                    () -> run.fork(e -> e.availability(a -> a.crash(5, 1).split(10, 12, 2))));
         }
     }
 
     @Test
     void anAttackThatHitsAllAlikeSaysNothing() {
-        Experiment server = RING.topology(Topology.federated(4, 4)).data(new Showers(40, 20, 0));
+        Experiment server = Experiment.federated(4, 4).data(new Showers(40, 20, 0));
         for (Attack attack : List.of(new SignFlip().onUpdates(), new LabelFlip(), new Mimic()))
             assertEquals(List.of(), warningsOf(() -> server.attack(1, attack)
                     .compare(new FedAvg(), new FedNova())

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Experiment;
+import grapevine.Unchecked;
 import grapevine.algorithms.D2;
 import grapevine.algorithms.Extra;
 import grapevine.algorithms.FedAvg;
@@ -80,7 +81,7 @@ class TextbookWarningsTest {
                 RING.klAdam().channel(c -> c.drop(0.1)),
                 RING.topology(Topology.tree(8, 2)).algorithm(new RelaySum(0.1)).channel(c -> c.drop(0.1)),
                 PUSH_SUM,
-                RING.asynchronous().task(MEAN),
+                Unchecked.withoutData(RING).asynchronous().task(MEAN),
                 FED_AVG,
                 FED_AVG.channel(c -> c.drop(0.2)),
                 FED_AVG.channel(c -> c.compress(new Quantized(4))),
@@ -103,8 +104,6 @@ class TextbookWarningsTest {
         return Stream.of(
                 Arguments.of("delay(2) is unstable", RING.channel(c -> c.delay(2))),
                 Arguments.of("disconnects ring(8)", RING.availability(a -> a.crash(30, 1, 5))),
-                Arguments.of("duplicate(0.1) has no effect", RING.channel(c -> c.duplicate(0.1)
-                        .reorder(0.1))),
                 Arguments.of(
                         "error feedback may diverge", RING.channel(c -> c.compress(new Choco(new Quantized(1), 0.1)))),
                 Arguments.of(
@@ -124,7 +123,7 @@ class TextbookWarningsTest {
                         RING.algorithm(new D2(0.05)).channel(c -> c.drop(0.1))),
                 Arguments.of(
                         "is meant to find the mean",
-                        RING.channel(c -> c.drop(0.1)).task(MEAN)),
+                        Unchecked.withoutData(RING).channel(c -> c.drop(0.1)).task(MEAN)),
                 Arguments.of(
                         "columns do not sum to 1",
                         Experiment.star(8).mixing(new UniformWeights()).task(MEAN)),

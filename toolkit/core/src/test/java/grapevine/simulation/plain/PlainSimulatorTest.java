@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Experiment;
 import grapevine.Run;
+import grapevine.Unchecked;
 import grapevine.attacks.SignFlip;
 import grapevine.channel.Channel;
 import grapevine.channel.Clocks;
@@ -124,7 +125,7 @@ class PlainSimulatorTest {
         int middle = new SplittableRandom(~scenario.seed()).nextInt(1, ROUNDS - 2);
         Path file = folder.resolve("middle.run");
         ScriptedAlgorithm.STEPS.set(0);
-        try (Run run = experiment.run(0)) {
+        try (Run run = Unchecked.run(experiment, 0)) {
             follow("straight", expected, run, middle);
             try (Run fork = run.save(file).fork(e -> e)) {
                 follow("straight", expected, run, ROUNDS);
@@ -138,7 +139,7 @@ class PlainSimulatorTest {
             interrupt(resumed, scenario.localSteps());
             follow("resumed and interrupted", expected, resumed, ROUNDS);
         }
-        try (Run run = experiment.run(0)) {
+        try (Run run = Unchecked.run(experiment, 0)) {
             for (int t = 0; t < ROUNDS; t++) {
                 long before = expected.get(t).bytes(),
                         after = expected.get(t + 1).bytes();

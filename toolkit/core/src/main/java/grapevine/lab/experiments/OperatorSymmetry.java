@@ -1,4 +1,4 @@
-package grapevine.lab.warnings;
+package grapevine.lab.experiments;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
@@ -17,12 +17,16 @@ final class OperatorSymmetry {
 
     private OperatorSymmetry() {}
 
-    /** Whether moving the first row to the end changes the merge. Operators that draw random numbers are trusted. */
+    /** Whether an operator is the user's and makes that promise. Those that draw random numbers are trusted. */
+    static boolean isDoubtful(Consensus operator) {
+        return operator.promises().contains(Promise.OWN_LIKE_OTHERS)
+                && operator.seeded(1).equals(operator.seeded(2))
+                && !operator.getClass().getPackageName().equals(WeightedMean.class.getPackageName());
+    }
+
+    /** Whether moving the first row to the end changes the merge. */
     static boolean isBroken(Setup setup, long parameters) {
         Consensus operator = setup.consensus();
-        if (!operator.promises().contains(Promise.OWN_LIKE_OTHERS)
-                || !operator.seeded(1).equals(operator.seeded(2))
-                || operator.getClass().getPackageName().equals(WeightedMean.class.getPackageName())) return false;
         long columns = Math.min(parameters, MOST_COLUMNS);
         double[] numbers = setup.streams()
                 .of("symmetry")
