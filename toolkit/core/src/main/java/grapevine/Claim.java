@@ -9,7 +9,6 @@ import grapevine.base.Facade;
 import grapevine.base.Facades;
 import grapevine.base.Quoted;
 import grapevine.base.files.FileNames;
-import grapevine.core.text.ColumnNames;
 import grapevine.lab.claims.ClaimPlan;
 import grapevine.lab.claims.ClaimRole;
 import grapevine.lab.claims.ClaimTrials;
@@ -155,8 +154,7 @@ public final class Claim extends Facade<ClaimPlan> {
      * whatever it likes. The floor sends nothing, so its bytes and messages are not compared.
      */
     public Claim budget(String unit) {
-        ColumnNames.check("budget", Arguments.required("budget", unit), ColumnNames.OF_PILOTS);
-        return with(ClaimPlan::unit).to(unit);
+        return with(ClaimPlan::unit).to(Arguments.required("budget", unit));
     }
 
     /**

@@ -1,7 +1,6 @@
 package grapevine.core;
 
 import grapevine.base.Quoted;
-import grapevine.core.text.ColumnNames;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
@@ -18,14 +17,13 @@ public interface Metric {
     /** Rejects, before the first round, a run on which this cannot be measured; by default none. */
     default void check(Snapshot start) {}
 
-    /** A metric with a single value. It warns of a name that tables use themselves, such as {@code seed}. */
+    /** A metric with a single value. */
     static Metric of(String name, ToDoubleFunction<Snapshot> number) {
         if (name == null || number == null)
             throw new IllegalArgumentException("Metric.of(name, number) needs a name and a number, got null");
         if (name.isBlank() || !name.trim().equals(name))
             throw new IllegalArgumentException(
                     "Metric.of(name, number) needs a name without blanks around it, got \"" + Quoted.of(name) + '"');
-        ColumnNames.checkMetric(name);
         return snapshot -> Map.of(name, new double[] {number.applyAsDouble(snapshot)});
     }
 }

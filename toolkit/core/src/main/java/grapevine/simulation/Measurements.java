@@ -9,7 +9,6 @@ import grapevine.core.Snapshot;
 import grapevine.core.evaluation.TestSample;
 import grapevine.core.measures.CrashedClients;
 import grapevine.core.measures.MetricTable;
-import grapevine.core.text.ColumnNames;
 import grapevine.simulation.plan.RunPlan;
 import grapevine.simulation.rounds.Draws;
 import grapevine.simulation.rounds.Execution;
@@ -18,7 +17,6 @@ import grapevine.simulation.rounds.ProtocolRounds;
 import grapevine.simulation.rounds.Snapshots;
 import grapevine.simulation.rounds.Survivors;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +28,6 @@ final class Measurements {
     private final RunPlan plan;
     private final Execution<?> execution;
     private final Draws draws;
-    private final Set<String> checkedNames = new HashSet<>();
     private final MetricValues metricValues = new MetricValues();
     private final Map<String, Boolean> testing = new HashMap<>(); // whether a metric counts as testing
     private AppendOnlyList<Measurement> history = new AppendOnlyList<>();
@@ -107,7 +104,6 @@ final class Measurements {
     }
 
     private Measurement measurement(Map<String, double[]> values) {
-        if (checkedNames.addAll(values.keySet())) ColumnNames.checkMetrics(values);
         CrashedClients crashed = crashed();
         return new Measurement(
                 execution.round(),

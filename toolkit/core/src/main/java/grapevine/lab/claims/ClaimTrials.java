@@ -24,7 +24,6 @@ import grapevine.lab.trials.Scoring.Score;
 import grapevine.lab.trials.Trials;
 import grapevine.lab.verify.ClaimRunCheck;
 import grapevine.lab.warnings.OptionWarnings;
-import grapevine.lab.warnings.UnusedExamples;
 import grapevine.lab.warnings.WarningLog;
 import grapevine.simulation.state.AlgorithmUsage;
 import java.util.ArrayList;
@@ -91,7 +90,7 @@ public final class ClaimTrials implements Trials.Group {
                 > 1)
             Notice.UNFAIR_CLAIM.print(
                     "The contenders have different data; their scores compare only if the test examples are the same.");
-        UnusedExamples.print(setups.stream());
+        claim.requireUsedChoices();
         for (ContenderSettings one : contenders.values())
             if (isExamined(one))
                 optionWarnings.print(

@@ -10,6 +10,7 @@ import grapevine.core.Measurement;
 import grapevine.core.StoppingRule;
 import grapevine.core.evaluation.TestSample;
 import grapevine.core.measures.TargetCost;
+import grapevine.lab.experiments.ChoiceCheck;
 import grapevine.lab.experiments.ExperimentSettings;
 import grapevine.lab.pictures.Origin;
 import grapevine.lab.running.Runner;
@@ -22,7 +23,6 @@ import grapevine.lab.setup.Setup;
 import grapevine.lab.store.Checkpointer;
 import grapevine.lab.store.RunLimit;
 import grapevine.lab.tensorboard.RunEvents;
-import grapevine.lab.warnings.UnusedExamples;
 import grapevine.lab.warnings.WarningLog;
 import grapevine.simulation.Simulation;
 import grapevine.simulation.local.PrivacyLedger;
@@ -121,6 +121,7 @@ public final class LiveRun implements AutoCloseable {
             UnaryOperator<ExperimentSettings> change, Consumer<String> notes, Consumer<String> warnings) {
         ExperimentSettings next = change.apply(experiment.withSetup(runner.setup.unsaved()));
         require(next != null, "fork(change) needs a change that gives an experiment, got null");
+        ChoiceCheck.ofFork(runner.setup, loop, next);
         return new LiveRun(next, runner.fork(next.setup(), this::recorded, notes, warnings));
     }
 
@@ -241,7 +242,6 @@ public final class LiveRun implements AutoCloseable {
     /** This run, after the warnings about its options are printed. */
     public LiveRun announced() {
         runner.warnTo(new WarningLog());
-        UnusedExamples.print(Stream.of(runner.setup));
         return this;
     }
 

@@ -21,7 +21,6 @@ import grapevine.lab.setup.FileContents;
 import grapevine.lab.setup.ForkText;
 import grapevine.lab.setup.Lineage;
 import grapevine.lab.setup.Saving;
-import grapevine.lab.warnings.UnusedExamples;
 import grapevine.lab.warnings.WarningLog;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -171,7 +170,6 @@ public final class RunGroup {
     private RunGroup announced() {
         WarningLog log = new WarningLog();
         runs.values().forEach(run -> run.warningTo(log));
-        UnusedExamples.print(runs.values().stream().map(run -> run.experiment.setup()));
         return this;
     }
 

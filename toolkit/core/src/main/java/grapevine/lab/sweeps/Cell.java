@@ -101,7 +101,7 @@ final class Cell implements Trials.Group {
                             + "; vary(name, change, values) compares them");
         }
         tuning = new Tuning(
-                plan.described().rates(),
+                plan.rates(own),
                 own.rate(),
                 candidates.stream().map(SweepPlan.Variant::levels).toList());
         scores = new SeedRuns(own.levels(), plan.seeds(), tuning, this::rated);
@@ -134,13 +134,6 @@ final class Cell implements Trials.Group {
         if (published.reused > 0 && ready().isEmpty()) return;
         optionWarnings = log;
         log.print(OptionWarnings.find(setup));
-    }
-
-    /** The settings of its first seed; none if all its runs are published ones. */
-    Stream<Setup> firstSetup() {
-        return ready().isEmpty()
-                ? Stream.empty()
-                : Stream.of(setup.with(Setup::seed).to(plan.seeds()[0]));
     }
 
     /** Its runs for a published file. */

@@ -11,7 +11,6 @@ import grapevine.lab.store.ReuseCheck;
 import grapevine.lab.trials.Job;
 import grapevine.lab.trials.RunStore;
 import grapevine.lab.trials.Trials;
-import grapevine.lab.warnings.UnusedExamples;
 import grapevine.lab.warnings.WarningLog;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,9 +51,9 @@ public final class SweepTrials {
                 .filter(cell -> cell.reused > 0)
                 .toList();
         cells.forEach(cell -> cell.check(published));
+        if (plan.choices() != null) plan.choices().requireUsed(published.isEmpty(), plan.rounds());
         WarningLog log = new WarningLog();
         cells.forEach(cell -> cell.warnTo(log));
-        UnusedExamples.print(cells.stream().flatMap(Cell::firstSetup));
     }
 
     /** Does the missing runs, until an interrupt. */

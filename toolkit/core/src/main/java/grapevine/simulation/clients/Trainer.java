@@ -59,7 +59,7 @@ final class Trainer {
         RoundClient client = view.client(call);
         Task task = view.state().type.task(call);
         TrainingSettings options = view.options();
-        if (count.isEmpty())
+        if (count.isEmpty() || (options.work() == null && count.getAsInt() == options.localSteps()))
             party.work.usedSteps |=
                     Objects.equals(options.work(), party.plan.training().work());
         int steps = count.orElseGet(() -> options.steps(client.id, client.samples()));
