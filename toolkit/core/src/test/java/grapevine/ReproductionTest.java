@@ -79,18 +79,6 @@ class ReproductionTest {
                 UserCache.folder("reproductions").resolve(name).toFile());
     }
 
-    private double number(Path results, Scale scale, double computed) {
-        return new Reproduction(results, scale).numbers("table", () -> new double[][] {{computed}})[0][0];
-    }
-
-    @Test
-    void papersWhoseFoldersHaveTheSameNameKeepTheirOwnNumbers() {
-        Path other = root.resolve("other").resolve(name);
-        assertEquals(1, number(folder, Scale.PAPER, 1));
-        assertEquals(2, number(other, Scale.PAPER, 2));
-        assertEquals(1, number(other.resolve("../..").resolve(name), Scale.PAPER, 3));
-    }
-
     @Test
     void savedRunsGiveTheSameTablesAndCurvesWithoutDataAndChangeNoFile() throws IOException {
         Results computed = paper.run("table-1", sweep, 6);
@@ -113,12 +101,19 @@ class ReproductionTest {
     }
 
     @Test
-    void savedRunsAreRefusedIfTheUsersFileHasChanged() throws IOException {
-        paper.run("table-1", sweep.rates(0.1), 2);
-        Files.writeString(table, Files.readString(table).replace(",a\n", ",c\n") + "1,1,b\n");
-        String message = assertThrows(IllegalArgumentException.class, () -> paper.run("table-1", sweep.rates(0.1), 2))
-                .getMessage();
-        assertTrue(message.contains("restore them, or delete " + folder.resolve("table-1.runs.csv")), message);
+    void runsOnAChangedFileAreComputedAgainAndThoseOnTheEarlierOneStay() throws IOException {
+        Sweep one = sweep.rates(0.1).seeds(0);
+        String before = Files.readString(table),
+                first = paper.run("table-1", one, 2).table("loss").toString();
+        Files.writeString(table, before + "1,1,b\n");
+        assertEquals(
+                one.run(2).table("loss").toString(),
+                paper.run("table-1", one, 2).table("loss").toString());
+        Files.writeString(table, before);
+        deleteCache();
+        Results again = paper.run("table-1", one, 2);
+        assertEquals(
+                List.of(0, first), List.of(again.computed(), again.table("loss").toString()));
     }
 
     @Test
@@ -183,26 +178,6 @@ class ReproductionTest {
         String said = assertThrows(IllegalArgumentException.class, () -> paper.run("table-1", untuned, 6))
                 .getMessage();
         assertTrue(said.startsWith("Reproduction needs a file that"), said);
-    }
-
-    @Test
-    void numbersAreComputedOnceAndComeBackExactly() throws IOException {
-        double[][] rows = {{0.1, Double.NaN, -1e-300}, {}};
-        paper.numbers("pixels", () -> rows);
-        assertArrayEquals(rows, paper.numbers("pixels", () -> new double[0][]));
-        Files.writeString(folder.resolve("pixels.json"), "[[1, 2],");
-        assertThrows(IllegalArgumentException.class, () -> paper.numbers("pixels", () -> rows));
-        assertThrows(IllegalArgumentException.class, () -> paper.numbers("../pixels", () -> rows));
-    }
-
-    @Test
-    void numbersAreComputedAgainWhenOneOfTheirSettingsChanges() {
-        Experiment ring = Experiment.ring(4);
-        double[][] one = {{1}}, two = {{2}};
-        paper.numbers("counts", List.of(ring, new int[] {3}), () -> one);
-        assertArrayEquals(one, paper.numbers("counts", List.of(Experiment.ring(4), new int[] {3}), () -> two));
-        assertArrayEquals(two, paper.numbers("counts", List.of(ring.dirichlet(0.5), new int[] {3}), () -> two));
-        assertArrayEquals(two, paper.numbers("counts", List.of(ring, new int[] {4}), () -> two));
     }
 
     @Test
@@ -289,8 +264,8 @@ class ReproductionTest {
     @Test
     void aSupplementSharesTheResultsButReplacesNeitherTheCardNorTheFigures() throws IOException {
         Reproduction main = paper.figuresTo(root.resolve("figures")), controls = main.supplement("controls");
-        main.numbers("one", () -> new double[][] {{1}});
-        assertEquals(1, controls.numbers("one", () -> new double[][] {{2}})[0][0]);
+        main.run("one", sweep, 1);
+        assertEquals(0, controls.run("one", sweep, 1).computed());
         main.table("Table 1", "", Table.create(StringColumn.create("a", "b")));
         main.card().claim("#A", "theirs", "yes", "yes", Verdict.HOLDS).save();
         controls.card().claim("#B", "ours", "yes", "no", Verdict.DOES_NOT_HOLD).save();

@@ -13,6 +13,7 @@ import grapevine.data.Dataset;
 import grapevine.data.Source;
 import grapevine.lab.cards.ExperimentCard;
 import grapevine.lab.cards.LoadedData;
+import grapevine.lab.code.Identified;
 import grapevine.lab.code.Text;
 import grapevine.lab.setup.Choice;
 import grapevine.lab.setup.ExperimentText;
@@ -45,7 +46,7 @@ import java.util.stream.Collectors;
  */
 public record ExperimentSettings(
         Setup setup, Double rate, Double namedRate, Set<String> chosen, Path tensorBoard, LoadedData loaded)
-        implements Changeable<ExperimentSettings>, HasCard {
+        implements Changeable<ExperimentSettings>, HasCard, Identified {
     private static final String RATE = "learningRate", STEPS = "localSteps";
 
     public static ExperimentSettings of(Setup setup) {
@@ -161,6 +162,11 @@ public record ExperimentSettings(
                 setup.seed() == 0 || seeds.contains(setup.seed()),
                 "seed(" + setup.seed() + ") needs to be one of the seeds that are run, got " + seeds
                         + "; leave it out, or call seeds(" + setup.seed() + ")");
+    }
+
+    @Override
+    public Object identity() {
+        return setup.unsaved();
     }
 
     @Override
