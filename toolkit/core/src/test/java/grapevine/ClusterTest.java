@@ -148,7 +148,7 @@ public class ClusterTest {
     @Tag("slow")
     void jobsInAFileAreDoneOneByOne() throws IOException {
         Path file = folder.resolve("sweep.jobs");
-        Sweep sweep = SWEEP.rates(0.1, 0.3);
+        Sweep sweep = SWEEP.where("algorithm", "SGD", "Adam").rates(0.1, 0.3);
         Results results = sweep.on(Cluster.file(file)).run(5);
         assertEquals(0, results.done());
         // "SGD" and "wild" differ only in their rates, so they share the jobs that try rates.

@@ -139,8 +139,8 @@ class FilesForOthersTest {
         Run run = experiment.tensorBoard(out.resolve("logs")).run(2);
         for (String ending : List.of("svg", "png", "pdf", "json", "html"))
             run.chart().save(out.resolve("run." + ending));
-        run.fork(e -> e.learningRate(0.01)).run(1).chart().save(out.resolve("fork.svg"));
-        Experiment.compare(experiment, experiment.batch(4)).run(1).chart().save(out.resolve("comparison.svg"));
+        run.fork(e -> e.evaluateEvery(3)).run(1).chart().save(out.resolve("fork.svg"));
+        Experiment.compare(experiment, experiment.seed(4)).run(1).chart().save(out.resolve("comparison.svg"));
         Results results = Sweep.of(experiment).seeds(1, 2).run(1);
         results.publishCurves(out.resolve("published.csv"));
         Files.writeString(out.resolve("checklist.md"), results.checklist());
@@ -240,7 +240,7 @@ class FilesForOthersTest {
     @ValueSource(
             strings = {"table", "folder", "images", "speeds", "trace", "weights", "rows private", "clients private"})
     void aFigureRepeatsItsRunBesideItsFiles(String kind) {
-        Run run = experiment(kind).run(2).fork(e -> e.gossipSgd(0.01)).run(2);
+        Run run = experiment(kind).run(2).fork(e -> e.evaluateEvery(3)).run(2);
         run.chart().save(inputs.resolve("run.svg"));
         assertArrayEquals(run.models(), Run.from(inputs.resolve("run.svg")).models());
     }

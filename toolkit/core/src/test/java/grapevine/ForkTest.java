@@ -74,12 +74,12 @@ class ForkTest {
             e -> e.topology(Topology.star(4)),
             e -> e.graphs(new RandomEdges(0.6)),
             e -> e.availability(a -> a.churn(0.3)),
-            e -> e.availability(a -> a.split(2, 9, 0, 1)),
+            e -> e.availability(a -> a.split(2, 19, 0, 1)),
             e -> e.attack(1, new SignFlip()),
             e -> e.algorithm(new GradientTracking(0.05)),
             e -> e.algorithm(new KlAdam().momentumConsensus(true)),
             e -> e.klAdam(),
-            e -> e.localSteps(2).batch(3),
+            e -> e.localSteps(2),
             e -> e.schedule(new CosineDecay(30)),
             e -> e.draws(0, 1, 3));
 
@@ -114,8 +114,8 @@ class ForkTest {
     @MethodSource("experiments")
     @Tag("slow")
     void aForkWithoutAChangeEqualsGoingOn(Experiment experiment) {
-        try (Run first = experiment.run(7);
-                Run whole = experiment.run(16)) {
+        try (Run first = Unchecked.run(experiment, 7);
+                Run whole = Unchecked.run(experiment, 16)) {
             Run fork = first.fork(e -> e);
             assertSameRun(whole, fork.run(9));
             assertEquals(whole.toString(), fork.toString());

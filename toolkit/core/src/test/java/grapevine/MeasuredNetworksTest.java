@@ -72,6 +72,10 @@ class MeasuredNetworksTest {
         return experiment.availability(a -> a.trace(AvailabilityTrace.read(file("t.csv", lines))));
     }
 
+    private Experiment byRounds(Experiment experiment, String lines) {
+        return traced(experiment, lines).availability(a -> a.trace(a.trace().timed(false)));
+    }
+
     /** Three clients in a row. */
     private static Experiment path(String... names) {
         return TRIANGLE.topology(
@@ -292,11 +296,11 @@ class MeasuredNetworksTest {
         Experiment late = linked(TRIANGLE.evaluateEvery(100_000), "2 2 2");
         assertEquals(
                 1101,
-                last(traced(late, "0,0, 1,1100, 2,1100,").run(0).untilBytes(48)).round());
+                last(byRounds(late, "0,0, 1,1100, 2,1100,").run(0).untilBytes(48)).round());
         assertEquals(
-                10_101, last(traced(late, "0,0, 1,10100, 2,10100,").until(2)).round());
-        assertEquals(1 + 3, last(traced(late, "0,0, 1,0,1 2,0,1").until(5)).round());
-        try (Run ended = traced(late, "0,0, 1,, 2,,").run(0)) {
+                10_101, last(byRounds(late, "0,0, 1,10100, 2,10100,").until(2)).round());
+        assertEquals(1 + 3, last(byRounds(late, "0,0, 1,0,1 2,0,1").until(5)).round());
+        try (Run ended = byRounds(late, "0,0, 1,, 2,,").run(0)) {
             assertThrows(IllegalStateException.class, () -> ended.untilBytes(48));
         }
     }
@@ -350,11 +354,10 @@ class MeasuredNetworksTest {
     }
 
     private Experiment measured(String... names) {
-        return traced(
+        return byRounds(
                         linked(path(names), SITES)
                                 .channel(c -> c.bandwidth(matrix(SITES).scale(2))),
-                        "a,0, b,0, c,2,")
-                .availability(a -> a.trace(a.trace().timed(false)));
+                        "a,0, b,0, c,2,");
     }
 
     @Test
@@ -400,7 +403,7 @@ class MeasuredNetworksTest {
                         .toString()
                         .replace(StoredPaths.text(folder) + "/", "")
                         .contains(".channel(c -> c.bandwidth(" + MATRIX + ".scale(2.0))).availability(a -> a.trace("
-                                + TRACE + ")).timing(t -> t.link(" + MATRIX + "))"),
+                                + TRACE + ".timed(false))).timing(t -> t.link(" + MATRIX + "))"),
                 experiment::toString);
     }
 

@@ -1,5 +1,6 @@
 package grapevine;
 
+import grapevine.fixtures.SmallTasks;
 import static grapevine.fixtures.Refusals.refused;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -86,13 +87,13 @@ class PyTorchInitialisationTest {
     }
 
     @Test
-    void startFromTakesPrecedence() {
+    void itIsRefusedBesideStartFrom() {
         Path weights = folder.resolve("model.safetensors");
         try (Run run = TORCH.run(1)) {
             run.model(0).save(weights);
-            try (Run next = TORCH.startFrom(weights).run(0)) {
-                assertArrayEquals(run.models()[0], next.models()[0]);
-            }
+            SmallTasks.refused(
+                    "pyTorchInitialisation() needs weights to draw, got startFrom(weights); leave out one of the two",
+                    () -> TORCH.startFrom(weights).run(0));
         }
     }
 

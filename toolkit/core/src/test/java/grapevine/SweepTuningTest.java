@@ -105,7 +105,7 @@ class SweepTuningTest {
         Results all = sweep.ratesOf(tuned, "steps", 2).run(1);
         assertEquals(0.9, all.rate("steps = 1", "SGD"));
         assertEquals(sweep.rates(0.9).run(1).mean("steps = 1", "SGD", "error"), all.mean("steps = 1", "SGD", "error"));
-        Sweep other = Sweep.of(bowl()).vary("batch", Experiment::batch, 4).algorithm("SGD", e -> e.gossipSgd());
+        Sweep other = Sweep.of(bowl()).vary("H", Experiment::localSteps, 2).algorithm("SGD", e -> e.gossipSgd());
         assertEquals(0.9, other.ratesOf(tuned, "steps", 2).run(1).rate("SGD"));
         assertEquals(
                 "where(factor, values) needs one of 2, got 1",

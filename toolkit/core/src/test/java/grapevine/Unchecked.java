@@ -1,5 +1,6 @@
 package grapevine;
 
+import grapevine.simulation.Training;
 import grapevine.lab.live.LiveRun;
 import grapevine.lab.setup.FromData;
 import grapevine.lab.setup.Setup;
@@ -10,7 +11,7 @@ public final class Unchecked {
 
     /** The experiment without its choices about data, so that it can take a task. */
     public static Experiment withoutData(Experiment experiment) {
-        return Experiment.of(experiment.setup().with(Setup::learning).to(new FromData()));
+        return Experiment.of(experiment.setup().with(Setup::learning).to(new FromData()).with(Training::batch).to(new Training().batch()));
     }
 
     public static Run run(Experiment experiment, int rounds) {

@@ -144,12 +144,12 @@ class RareCombinationsTest {
     }
 
     @Test
-    void anOptionIsNotRefusedBeforeAMessageWasSent() {
+    void anOptionIsRefusedEvenIfTheFirstRoundsSendNothing() {
         Option duplicate = new Option("duplicate", 0.2);
         List<Option> options =
                 List.of(duplicate, new Option("split", 0), new Option("asynchronous", Clocks.clients(1)));
         Case c = new Case(
                 Topology.tree(Problem.CLIENTS, 2), Problem.PARABOLAS, new Fzoos(0.1, 10, 10, true), options, 72);
-        assertEquals(0, Trial.of(c).outcome().bytes());
+        assertTrue(Trial.of(c).refused());
     }
 }

@@ -1,5 +1,6 @@
 package grapevine.privacy;
 
+import grapevine.Unchecked;
 import static grapevine.fixtures.Refusals.refusal;
 import static grapevine.fixtures.Refusals.refused;
 import static grapevine.fixtures.StandardError.linesOf;
@@ -191,7 +192,7 @@ class DpFedAvgTest {
         AvailabilityTrace trace =
                 new AvailabilityTrace("trace", List.of(), List.of(List.of(1.0, 2.0, 3.0), List.of(9.0), List.of(9.0)));
         Experiment churn = still(3, 3, 20_000).graphs(new Participants()).availability(a -> a.trace(trace));
-        Run run = churn.run(1);
+        Run run = Unchecked.run(churn, 1);
         assertArrayEquals(new double[20_000], run.models()[0]);
         assertArrayEquals(new double[3], epsilons(run));
         double[] first = run.run(1).models()[0];

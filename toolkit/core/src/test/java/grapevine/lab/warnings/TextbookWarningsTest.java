@@ -97,7 +97,7 @@ class TextbookWarningsTest {
                 COMPLETE.algorithm(new ParallelSgd(0.05)).channel(c -> c.compress(new Quantized(8))),
                 COMPLETE.attack(2, new SignFlip()).consensus(new TrimmedMean(2)),
                 COMPLETE.algorithm(new Monna(2)).attack(2, new ALittleIsEnough()),
-                RING.algorithm(new LocalOnly(0.05)).channel(c -> c.drop(0.1)));
+                RING.algorithm(new LocalOnly(0.05)));
     }
 
     static Stream<Arguments> flawed() {
