@@ -148,10 +148,12 @@ public class ClusterTest {
     @Tag("slow")
     void jobsInAFileAreDoneOneByOne() throws IOException {
         Path file = folder.resolve("sweep.jobs");
-        Sweep sweep = SWEEP.where("algorithm", "SGD", "Adam").rates(0.1, 0.3);
+        Sweep sweep = SWEEP.where("algorithm", "SGD", "Adam")
+                .algorithm("same", e -> e.gossipSgd())
+                .rates(0.1, 0.3);
         Results results = sweep.on(Cluster.file(file)).run(5);
         assertEquals(0, results.done());
-        // "SGD" and "wild" differ only in their rates, so they share the jobs that try rates.
+        // "SGD" and "same" share the jobs that try rates.
         refused("job needs N in 0 .. 7, got 8", () -> {
             JobFile.work(file, 8, Cluster::answer);
             return null;

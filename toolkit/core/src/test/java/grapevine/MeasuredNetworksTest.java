@@ -296,7 +296,8 @@ class MeasuredNetworksTest {
         Experiment late = linked(TRIANGLE.evaluateEvery(100_000), "2 2 2");
         assertEquals(
                 1101,
-                last(byRounds(late, "0,0, 1,1100, 2,1100,").run(0).untilBytes(48)).round());
+                last(byRounds(late, "0,0, 1,1100, 2,1100,").run(0).untilBytes(48))
+                        .round());
         assertEquals(
                 10_101, last(byRounds(late, "0,0, 1,10100, 2,10100,").until(2)).round());
         assertEquals(1 + 3, last(byRounds(late, "0,0, 1,0,1 2,0,1").until(5)).round());
@@ -355,9 +356,9 @@ class MeasuredNetworksTest {
 
     private Experiment measured(String... names) {
         return byRounds(
-                        linked(path(names), SITES)
-                                .channel(c -> c.bandwidth(matrix(SITES).scale(2))),
-                        "a,0, b,0, c,2,");
+                linked(path(names), SITES)
+                        .channel(c -> c.bandwidth(matrix(SITES).scale(2))),
+                "a,0, b,0, c,2,");
     }
 
     @Test

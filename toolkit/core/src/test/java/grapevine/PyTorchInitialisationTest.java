@@ -1,6 +1,5 @@
 package grapevine;
 
-import grapevine.fixtures.SmallTasks;
 import static grapevine.fixtures.Refusals.refused;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -10,6 +9,7 @@ import ai.djl.nn.Block;
 import ai.djl.nn.Parameter;
 import ai.djl.training.initializer.Initializer;
 import grapevine.data.Digits;
+import grapevine.fixtures.SmallTasks;
 import grapevine.fixtures.TestEngines;
 import grapevine.tasks.Models;
 import java.nio.file.Path;

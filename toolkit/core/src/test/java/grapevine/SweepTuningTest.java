@@ -1,12 +1,12 @@
 package grapevine;
 
-import grapevine.algorithms.GossipSgd;
 import static grapevine.SweepTest.bowl;
 import static grapevine.fixtures.StandardError.warningsOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.algorithms.GossipSgd;
 import grapevine.algorithms.KlAdam;
 import grapevine.algorithms.NonlinearGossip;
 import grapevine.core.Metric;

@@ -1,6 +1,5 @@
 package grapevine.privacy;
 
-import grapevine.Unchecked;
 import static grapevine.fixtures.Refusals.refusal;
 import static grapevine.fixtures.Refusals.refused;
 import static grapevine.fixtures.StandardError.linesOf;
@@ -12,6 +11,7 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.types.DataType;
 import grapevine.Experiment;
 import grapevine.Run;
+import grapevine.Unchecked;
 import grapevine.algorithms.FedAvg;
 import grapevine.algorithms.OuterSgd;
 import grapevine.attacks.SignFlip;
