@@ -22,6 +22,7 @@ import grapevine.core.Measurement;
 import grapevine.data.DataFolder;
 import grapevine.data.Digits;
 import grapevine.data.Mnist;
+import grapevine.fixtures.SmallTasks;
 import grapevine.fixtures.TestSize;
 import grapevine.graph.Topology;
 import grapevine.lab.setup.FromData;
@@ -207,7 +208,9 @@ class DefaultsTest {
     @Tag("slow")
     void algorithmsThatNeedASettingLearnFarMoreWithIt() {
         Algorithm<?> langevin = new GossipLangevin(30 * new GossipLangevin().learningRate()); // as on 60,000 examples
-        for (Algorithm<?> algorithm : List.of(new CurriculumFedAvg(), new ParallelSgd(), langevin)) {
+        Experiment curriculum = skewed(new CurriculumFedAvg()).data(DIGITS);
+        assertTrue(accuracy(curriculum, 100) > accuracy(curriculum.localSteps(1), 100) + LEAD);
+        for (Algorithm<?> algorithm : List.of(new ParallelSgd(), langevin)) {
             Experiment plain = skewed(algorithm).data(DIGITS);
             double without = accuracy(plain, 100), with = accuracy(asDocumented(plain), 100);
             assertTrue(with > without + LEAD, plain + ": " + without + ", then " + with);
@@ -216,12 +219,11 @@ class DefaultsTest {
 
     @Test
     @Tag("slow")
-    void fedGelaSaysThatItFailsWithoutAHiddenLayer() {
+    void fedGelaIsRefusedWithoutAHiddenLayer() {
         Experiment linear = skewed(new FedGela()).data(DIGITS).model("softmax");
-        assertEquals(
-                List.of("FedGela fixes the last layer, and this model has no other, so nothing is trained;"
-                        + " choose a model with a hidden layer"),
-                warningsOf(() -> accuracy(linear, 3)));
+        SmallTasks.refused(
+                "FedGela needs a model with a hidden layer, since it fixes the last one, got a single layer; call model(\"mlp(64)\")",
+                () -> linear.run(3));
         double accuracy = accuracy(asDocumented(linear), 100);
         assertTrue(accuracy > 0.4, "accuracy " + accuracy);
     }
@@ -229,11 +231,11 @@ class DefaultsTest {
     @Test
     @Tag("slow")
     void diLoCoOscillatesWithOneLocalStepAndNotWithMany() {
-        Experiment one = skewed(new DiLoCo())
+        Experiment usual = skewed(new DiLoCo())
                 .data(DIGITS)
                 .model(TestSize.LONG ? "mlp(64)" : "mlp(16)")
                 .evaluateEvery(20);
-        double few = largestFall(one, 200), many = largestFall(asDocumented(one).evaluateEvery(1), 10);
+        double few = largestFall(usual.localSteps(1), 200), many = largestFall(usual.evaluateEvery(1), 10);
         assertTrue(few > 0.05 && many < 0.02, few + ", then " + many);
     }
 

@@ -19,7 +19,6 @@ import grapevine.core.Engines;
 import grapevine.data.Digits;
 import grapevine.fixtures.TestEngines;
 import grapevine.fixtures.TestEngines.EngineSource;
-import grapevine.graph.Topology;
 import grapevine.machine.Blas;
 import grapevine.machine.Finite;
 import grapevine.machine.RawMemory;
@@ -138,8 +137,8 @@ class DeviceNeutralTest {
                 ring.model("lenet").gossipSgd(),
                 ring.model("softmax").gossipSgd().asynchronous(),
                 ring.model("softmax").gossipSgd().engine(TestEngines.ANY_NATIVE),
-                ring.task(new MixInPlaceTest.Numbers(70_000))
-                        .topology(Topology.ring(16))
+                Experiment.ring(16)
+                        .task(new MixInPlaceTest.Numbers(70_000))
                         .algorithm(new MixInPlaceTest.Steps(0.1, true))
                         .engine("Java"),
                 Experiment.ring(201)

@@ -42,8 +42,8 @@ class PrintedPathsTest {
     private static Experiment measured(Path graph, Path trace, Path ping, Path speed) {
         return Experiment.on(Topology.read(graph).largestComponent())
                 .consensusOnly()
-                .availability(
-                        a -> a.trace(AvailabilityTrace.read(trace).scale(2).startAt(1)))
+                .availability(a -> a.trace(
+                        AvailabilityTrace.read(trace).scale(2).startAt(1).timed(false)))
                 .timing(t -> t.link(LinkMatrix.read(ping).scale(0.5)))
                 .channel(c -> c.bandwidth(LinkMatrix.read(speed)));
     }
@@ -66,7 +66,7 @@ class PrintedPathsTest {
         List<Path> files = files("a");
         Experiment experiment = measured(files);
         try (Playground playground = experiment.play()) {
-            Run fork = experiment.run(1).fork(e -> e.learningRate(0.5));
+            Run fork = experiment.run(1).fork(e -> e.evaluateEvery(3));
             for (Object printed : List.of(experiment, fork, playground.step(1).choose("dropped messages", 0.1))) {
                 assertHas("Topology.read(Path.of(" + literal(files.get(0)) + ")).largestComponent()", printed);
                 assertHas("AvailabilityTrace.read(" + literal(files.get(1)) + ").scale(2.0).startAt(1.0)", printed);
@@ -87,7 +87,8 @@ class PrintedPathsTest {
         Path trace = file("later/t.csv", "0,0,\n1,0,\n2,3,\n");
         Run fork = measured(files("a"))
                 .run(1)
-                .fork(e -> e.availability(a -> a.trace(AvailabilityTrace.read(trace))))
+                .fork(e -> e.availability(
+                        a -> a.trace(AvailabilityTrace.read(trace).timed(false))))
                 .run(1);
         assertHas("AvailabilityTrace.read(" + literal(trace) + ")", fork);
         assertFalse(Insides.of(fork).runner.lineage.json().toString().contains("secret"));

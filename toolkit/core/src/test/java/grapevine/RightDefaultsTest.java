@@ -196,11 +196,6 @@ class RightDefaultsTest {
                 + warnings;
     }
 
-    private static void assertSaysOnce(String words, Experiment experiment) {
-        String said = said(experiment);
-        assertTrue(said.contains(words) && said.indexOf(words) == said.lastIndexOf(words), said);
-    }
-
     private static void assertLacks(String words, Experiment experiment) {
         String said = said(experiment);
         assertFalse(said.contains(words), said);

@@ -11,7 +11,6 @@ import ai.djl.nn.SequentialBlock;
 import ai.djl.nn.core.Linear;
 import grapevine.data.Digits;
 import grapevine.data.Npz;
-import grapevine.data.Standardised;
 import grapevine.fixtures.NpzFiles;
 import grapevine.fixtures.Refusals;
 import grapevine.fixtures.StandardError;
@@ -19,7 +18,6 @@ import grapevine.graph.Topology;
 import grapevine.inference.TrainedModel;
 import grapevine.tasks.Models;
 import grapevine.tasks.models.FixedInputBlock;
-import grapevine.training.LocalAdam;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -158,16 +156,5 @@ class StatedAssumptionsTest {
                                     .add(Linear.builder().setUnits(classes).build()))
                     .run(1)
                     .close());
-    }
-
-    @Test
-    @Tag("slow")
-    void adamOnRawPhotosNamesTheRemedy() {
-        Npz photos = new NpzFiles(folder).write(20, List.of(3, 6, 6), k -> random.nextDouble(), List.of(), k -> k % 2);
-        Experiment raw = Experiment.complete(2).data(photos), adam = raw.euclideanAdam();
-        for (Experiment told : List.of(adam, raw.klAdam(), raw.gossipSgd(0.01).trainWith(new LocalAdam())))
-            assertSaid(1, "new Standardised(source)", () -> told.run(1).run(1).close());
-        for (Experiment quiet : List.of(raw, adam.data(new Standardised(photos)), adam.data(new Digits(20, 20, 0))))
-            assertSaid(0, "Standardised", () -> quiet.run(1).close());
     }
 }

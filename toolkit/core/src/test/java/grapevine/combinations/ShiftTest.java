@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Experiment;
 import grapevine.Run;
+import grapevine.Unchecked;
 import grapevine.channel.Clocks;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
@@ -87,12 +88,12 @@ class ShiftTest {
                 Experiment shifted = on(graph, false).algorithm(algorithm).shift(new Mirror(4, 0));
                 double[] expected;
                 try {
-                    expected = scores(on(graph, true).algorithm(algorithm).run(2), "loss");
+                    expected = scores(Unchecked.run(on(graph, true).algorithm(algorithm), 2), "loss");
                 } catch (IllegalArgumentException unsuited) {
                     assertThrows(IllegalArgumentException.class, () -> shifted.run(2));
                     continue;
                 }
-                assertArrayEquals(expected, scores(shifted.run(2), "loss"), algorithm.toString());
+                assertArrayEquals(expected, scores(Unchecked.run(shifted, 2), "loss"), algorithm.toString());
                 compared++;
             }
             assertTrue(compared > 0, algorithm.toString());

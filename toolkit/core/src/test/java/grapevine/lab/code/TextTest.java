@@ -119,7 +119,11 @@ public class TextTest {
         Experiment experiment = Experiment.ring(4);
         for (List<UnaryOperator<Experiment>> axis : AXES)
             if (random.nextInt(3) == 0)
-                experiment = axis.get(random.nextInt(axis.size())).apply(experiment);
+                try {
+                    experiment = axis.get(random.nextInt(axis.size())).apply(experiment);
+                } catch (IllegalArgumentException besideTask) {
+                    assertTrue(besideTask.getMessage().contains("train a model on data"), besideTask::getMessage);
+                }
         return experiment;
     }
 
