@@ -1,6 +1,7 @@
 package grapevine.lab.playground;
 
 import grapevine.lab.cards.RoundCard;
+import grapevine.lab.experiments.ChoiceCheck;
 import grapevine.lab.experiments.ExperimentSettings;
 import grapevine.lab.live.LiveRun;
 import grapevine.lab.setup.ForkText;
@@ -8,6 +9,7 @@ import grapevine.lab.setup.Lineage;
 import grapevine.lab.setup.Setup;
 import grapevine.lab.warnings.WarningLog;
 import grapevine.simulation.Simulation;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -35,6 +37,7 @@ public record PlayedRun(LiveRun run, Setup own) {
 
     /** A new run, which tells the notes of its options. */
     PlayedRun restart(Setup setup, Consumer<String> notes) {
+        ChoiceCheck.ofGroup(List.of(ExperimentSettings.of(setup)), 0); // or its code would be refused
         WarningLog log = new WarningLog(line -> notes.accept(line.replaceFirst("^warning: ", "")), notes);
         return new PlayedRun(LiveRun.of(setup).warningTo(log.after(run.optionWarnings())), own);
     }
