@@ -59,7 +59,7 @@ public class ClusterTest {
     void aSweepIsTheSameWhereverItRunsAndWhateverEndsFirst() {
         Sweep partly = SWEEP.algorithm("broken", e -> e.algorithm(new SweepTest.Broken(1)));
         assertSame(partly.run(5), partly.on(BACKWARDS).run(5));
-        Sweep tuned = SWEEP.rates(0.1, 0.3, 0.5); // and further ones beyond an end
+        Sweep tuned = SWEEP.where("algorithm", "SGD", "Adam").rates(0.1, 0.3, 0.5); // and further ones beyond an end
         assertSame(tuned.run(5), tuned.on(BACKWARDS).run(5));
     }
 
@@ -148,10 +148,12 @@ public class ClusterTest {
     @Tag("slow")
     void jobsInAFileAreDoneOneByOne() throws IOException {
         Path file = folder.resolve("sweep.jobs");
-        Sweep sweep = SWEEP.rates(0.1, 0.3);
+        Sweep sweep = SWEEP.where("algorithm", "SGD", "Adam")
+                .algorithm("same", e -> e.gossipSgd())
+                .rates(0.1, 0.3);
         Results results = sweep.on(Cluster.file(file)).run(5);
         assertEquals(0, results.done());
-        // "SGD" and "wild" differ only in their rates, so they share the jobs that try rates.
+        // "SGD" and "same" share the jobs that try rates.
         refused("job needs N in 0 .. 7, got 8", () -> {
             JobFile.work(file, 8, Cluster::answer);
             return null;

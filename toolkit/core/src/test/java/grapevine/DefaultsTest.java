@@ -22,6 +22,7 @@ import grapevine.core.Measurement;
 import grapevine.data.DataFolder;
 import grapevine.data.Digits;
 import grapevine.data.Mnist;
+import grapevine.fixtures.SmallTasks;
 import grapevine.fixtures.TestSize;
 import grapevine.graph.Topology;
 import grapevine.lab.setup.FromData;
@@ -75,11 +76,7 @@ class DefaultsTest {
 
     private record Setting(String call, UnaryOperator<Experiment> apply) {}
 
-    private static final Setting LOCAL_STEPS = new Setting("localSteps(20)", e -> e.localSteps(20));
     private static final Map<Class<?>, Setting> DOCUMENTED = Map.ofEntries(
-            entry(FedSpeed.class, LOCAL_STEPS),
-            entry(CurriculumFedAvg.class, LOCAL_STEPS),
-            entry(DiLoCo.class, LOCAL_STEPS),
             entry(FedGela.class, new Setting("a hidden layer", DefaultsTest::withHiddenLayer)),
             entry(GossipLangevin.class, new Setting("learningRate(0.1 / N)", e -> e.learningRate(0.1 / examples(e)))),
             entry(ParallelSgd.class, new Setting("complete graphs", e -> e.topology(Topology.complete(8)))));
@@ -195,16 +192,15 @@ class DefaultsTest {
 
     @Test
     @Tag("long")
-    void fedSpeedTrainsLeNetWithManyLocalStepsAndSaysThatItFailsWithOne() {
-        Experiment one = Experiment.federated(4, 4)
+    void fedSpeedTrainsLeNetWithItsDefaultLocalStepsAndFailsWithOne() {
+        Experiment usual = Experiment.federated(4, 4)
                 .dirichlet(0.1)
                 .data(DIGITS)
                 .model("leNet")
                 .algorithm(new FedSpeed());
-        List<String> warnings = warningsOf(() -> accuracy(one, 40));
-        assertTrue(warnings.get(0).contains("FedSpeed is made for many local steps"), warnings::toString);
-        assertTrue(warnings.get(1).startsWith("The run is at chance level"), warnings::toString);
-        double accuracy = accuracy(asDocumented(one), 100);
+        List<String> warnings = warningsOf(() -> accuracy(usual.localSteps(1), 40));
+        assertTrue(warnings.get(0).startsWith("The run is at chance level"), warnings::toString);
+        double accuracy = accuracy(usual, 100);
         assertTrue(accuracy > 0.4, "accuracy " + accuracy);
     }
 
@@ -212,7 +208,9 @@ class DefaultsTest {
     @Tag("slow")
     void algorithmsThatNeedASettingLearnFarMoreWithIt() {
         Algorithm<?> langevin = new GossipLangevin(30 * new GossipLangevin().learningRate()); // as on 60,000 examples
-        for (Algorithm<?> algorithm : List.of(new CurriculumFedAvg(), new ParallelSgd(), langevin)) {
+        Experiment curriculum = skewed(new CurriculumFedAvg()).data(DIGITS);
+        assertTrue(accuracy(curriculum, 100) > accuracy(curriculum.localSteps(1), 100) + LEAD);
+        for (Algorithm<?> algorithm : List.of(new ParallelSgd(), langevin)) {
             Experiment plain = skewed(algorithm).data(DIGITS);
             double without = accuracy(plain, 100), with = accuracy(asDocumented(plain), 100);
             assertTrue(with > without + LEAD, plain + ": " + without + ", then " + with);
@@ -221,12 +219,11 @@ class DefaultsTest {
 
     @Test
     @Tag("slow")
-    void fedGelaSaysThatItFailsWithoutAHiddenLayer() {
+    void fedGelaIsRefusedWithoutAHiddenLayer() {
         Experiment linear = skewed(new FedGela()).data(DIGITS).model("softmax");
-        assertEquals(
-                List.of("FedGela fixes the last layer, and this model has no other, so nothing is trained;"
-                        + " choose a model with a hidden layer"),
-                warningsOf(() -> accuracy(linear, 3)));
+        SmallTasks.refused(
+                "FedGela needs a model with a hidden layer, since it fixes the last one, got a single layer; call model(\"mlp(64)\")",
+                () -> linear.run(3));
         double accuracy = accuracy(asDocumented(linear), 100);
         assertTrue(accuracy > 0.4, "accuracy " + accuracy);
     }
@@ -234,11 +231,11 @@ class DefaultsTest {
     @Test
     @Tag("slow")
     void diLoCoOscillatesWithOneLocalStepAndNotWithMany() {
-        Experiment one = skewed(new DiLoCo())
+        Experiment usual = skewed(new DiLoCo())
                 .data(DIGITS)
                 .model(TestSize.LONG ? "mlp(64)" : "mlp(16)")
                 .evaluateEvery(20);
-        double few = largestFall(one, 200), many = largestFall(asDocumented(one).evaluateEvery(1), 10);
+        double few = largestFall(usual.localSteps(1), 200), many = largestFall(usual.evaluateEvery(1), 10);
         assertTrue(few > 0.05 && many < 0.02, few + ", then " + many);
     }
 

@@ -72,6 +72,10 @@ class MeasuredNetworksTest {
         return experiment.availability(a -> a.trace(AvailabilityTrace.read(file("t.csv", lines))));
     }
 
+    private Experiment byRounds(Experiment experiment, String lines) {
+        return traced(experiment, lines).availability(a -> a.trace(a.trace().timed(false)));
+    }
+
     /** Three clients in a row. */
     private static Experiment path(String... names) {
         return TRIANGLE.topology(
@@ -156,7 +160,8 @@ class MeasuredNetworksTest {
     @Test
     void oneValuePerClientServesAServerAGraphAndComputing() {
         assertEquals(5, last(linked(SERVER, "1 5 2").run(1)).time());
-        assertEquals(3, last(linked(SERVER, "1,9,9 9,3,9 9,9,2").run(1)).time());
+        assertEquals(
+                3, last(Unchecked.run(linked(SERVER, "1,9,9 9,3,9 9,9,2"), 1)).time());
         assertEquals(
                 1 + 8 + 8,
                 last(linked(SERVER, "1 5 2")
@@ -193,7 +198,8 @@ class MeasuredNetworksTest {
                 .contains("from client 2 to client 0"));
         assertEquals(
                 8,
-                last(traced(linked(TRIANGLE, gaps), "0,0,1 1,0, 2,1,").run(2)).time());
+                last(Unchecked.run(traced(linked(TRIANGLE, gaps), "0,0,1 1,0, 2,1,"), 2))
+                        .time());
     }
 
     @Test
@@ -202,7 +208,7 @@ class MeasuredNetworksTest {
                 List.of(SERVER, TRIANGLE, TRIANGLE.algorithm(new PushSum()).channel(c -> c.staleness(1))))
             assertEquals(
                     3 * 5,
-                    last(traced(linked(each, "1 5 NaN"), "0,0, 1,0, 2,,").run(3))
+                    last(Unchecked.run(traced(linked(each, "1 5 NaN"), "0,0, 1,0, 2,,"), 3))
                             .time());
     }
 
@@ -290,11 +296,12 @@ class MeasuredNetworksTest {
         Experiment late = linked(TRIANGLE.evaluateEvery(100_000), "2 2 2");
         assertEquals(
                 1101,
-                last(traced(late, "0,0, 1,1100, 2,1100,").run(0).untilBytes(48)).round());
+                last(byRounds(late, "0,0, 1,1100, 2,1100,").run(0).untilBytes(48))
+                        .round());
         assertEquals(
-                10_101, last(traced(late, "0,0, 1,10100, 2,10100,").until(2)).round());
-        assertEquals(1 + 3, last(traced(late, "0,0, 1,0,1 2,0,1").until(5)).round());
-        try (Run ended = traced(late, "0,0, 1,, 2,,").run(0)) {
+                10_101, last(byRounds(late, "0,0, 1,10100, 2,10100,").until(2)).round());
+        assertEquals(1 + 3, last(byRounds(late, "0,0, 1,0,1 2,0,1").until(5)).round());
+        try (Run ended = byRounds(late, "0,0, 1,, 2,,").run(0)) {
             assertThrows(IllegalStateException.class, () -> ended.untilBytes(48));
         }
     }
@@ -341,14 +348,14 @@ class MeasuredNetworksTest {
                 "before 1700000000; startAt",
                 () -> last(traced(TRIANGLE, "0,1.7e9, 1,1.7e9, 2,1.7e9,").run(1)));
         try (Run run = TRIANGLE.run(3)) {
-            assertWarns(
-                    "lies before the fork at round 3",
-                    () -> last(run.fork(e -> traced(e, pause)).run(1)));
+            assertEquals(
+                    List.of(),
+                    warningsOf(() -> last(run.fork(e -> traced(e, pause)).run(1))));
         }
     }
 
     private Experiment measured(String... names) {
-        return traced(
+        return byRounds(
                 linked(path(names), SITES)
                         .channel(c -> c.bandwidth(matrix(SITES).scale(2))),
                 "a,0, b,0, c,2,");
@@ -397,7 +404,7 @@ class MeasuredNetworksTest {
                         .toString()
                         .replace(StoredPaths.text(folder) + "/", "")
                         .contains(".channel(c -> c.bandwidth(" + MATRIX + ".scale(2.0))).availability(a -> a.trace("
-                                + TRACE + ")).timing(t -> t.link(" + MATRIX + "))"),
+                                + TRACE + ".timed(false))).timing(t -> t.link(" + MATRIX + "))"),
                 experiment::toString);
     }
 

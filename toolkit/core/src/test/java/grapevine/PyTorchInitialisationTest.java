@@ -9,6 +9,7 @@ import ai.djl.nn.Block;
 import ai.djl.nn.Parameter;
 import ai.djl.training.initializer.Initializer;
 import grapevine.data.Digits;
+import grapevine.fixtures.SmallTasks;
 import grapevine.fixtures.TestEngines;
 import grapevine.tasks.Models;
 import java.nio.file.Path;
@@ -86,13 +87,13 @@ class PyTorchInitialisationTest {
     }
 
     @Test
-    void startFromTakesPrecedence() {
+    void itIsRefusedBesideStartFrom() {
         Path weights = folder.resolve("model.safetensors");
         try (Run run = TORCH.run(1)) {
             run.model(0).save(weights);
-            try (Run next = TORCH.startFrom(weights).run(0)) {
-                assertArrayEquals(run.models()[0], next.models()[0]);
-            }
+            SmallTasks.refused(
+                    "pyTorchInitialisation() needs weights to draw, got startFrom(weights); leave out one of the two",
+                    () -> TORCH.startFrom(weights).run(0));
         }
     }
 

@@ -1,5 +1,6 @@
 package grapevine;
 
+import static grapevine.fixtures.SmallTasks.refused;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,7 +11,6 @@ import ai.djl.nn.SequentialBlock;
 import ai.djl.nn.core.Linear;
 import grapevine.data.Digits;
 import grapevine.data.Npz;
-import grapevine.data.Standardised;
 import grapevine.fixtures.NpzFiles;
 import grapevine.fixtures.Refusals;
 import grapevine.fixtures.StandardError;
@@ -18,7 +18,6 @@ import grapevine.graph.Topology;
 import grapevine.inference.TrainedModel;
 import grapevine.tasks.Models;
 import grapevine.tasks.models.FixedInputBlock;
-import grapevine.training.LocalAdam;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -78,14 +77,14 @@ class StatedAssumptionsTest {
     }
 
     @Test
-    void aCallAboutDataSaysThatItReplacesATask() {
+    void aCallAboutDataIsRefusedBesideATask() {
         Experiment averaging = Experiment.ring(4).consensusOnly();
-        assertSaid(1, "replaces the task", () -> averaging.dirichlet(0.1).model("softmax"));
-        assertSaid(1, "replaces the task", () -> averaging.data(new Digits(20, 20, 0)));
-        assertSaid(1, "replaces the task", () -> Sweep.of(Experiment.ring(4).consensusOnly())
-                .vary("alpha", (e, alpha) -> e.dirichlet(alpha), 0.1, 1.0)
-                .run(1));
-        assertSaid(0, "replaces", () -> assertTrue(averaging.batch(2).toString().contains("consensusOnly()")));
+        String needs = " needs clients that train a model on data, got consensusOnly(); leave out one of the two";
+
+        refused("the choice of model" + needs, () -> averaging.model("softmax"));
+        refused("the choice of data" + needs, () -> averaging.data(new Digits(20, 20, 0)));
+        refused("the choice of partition" + needs, () -> Sweep.of(averaging)
+                .vary("alpha", Experiment::dirichlet, 0.1, 1.0));
     }
 
     @Test
@@ -157,16 +156,5 @@ class StatedAssumptionsTest {
                                     .add(Linear.builder().setUnits(classes).build()))
                     .run(1)
                     .close());
-    }
-
-    @Test
-    @Tag("slow")
-    void adamOnRawPhotosNamesTheRemedy() {
-        Npz photos = new NpzFiles(folder).write(20, List.of(3, 6, 6), k -> random.nextDouble(), List.of(), k -> k % 2);
-        Experiment raw = Experiment.complete(2).data(photos), adam = raw.euclideanAdam();
-        for (Experiment told : List.of(adam, raw.klAdam(), raw.gossipSgd(0.01).trainWith(new LocalAdam())))
-            assertSaid(1, "new Standardised(source)", () -> told.run(1).run(1).close());
-        for (Experiment quiet : List.of(raw, adam.data(new Standardised(photos)), adam.data(new Digits(20, 20, 0))))
-            assertSaid(0, "Standardised", () -> quiet.run(1).close());
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.algorithms.GossipSgd;
 import grapevine.algorithms.KlAdam;
 import grapevine.algorithms.NonlinearGossip;
 import grapevine.core.Metric;
@@ -98,13 +99,13 @@ class SweepTuningTest {
         Sweep sweep = Sweep.of(bowl())
                 .vary("steps", Experiment::localSteps, 1, 2)
                 .seeds(0)
-                .algorithm("SGD", e -> e.gossipSgd(0.01));
+                .algorithm("SGD", e -> e.algorithm(new GossipSgd(0.01)));
         Results tuned = sweep.where("steps", 2).rates(0.5, 0.9, 3).run(1);
         assertEquals(3 + 1, tuned.size());
         Results all = sweep.ratesOf(tuned, "steps", 2).run(1);
         assertEquals(0.9, all.rate("steps = 1", "SGD"));
         assertEquals(sweep.rates(0.9).run(1).mean("steps = 1", "SGD", "error"), all.mean("steps = 1", "SGD", "error"));
-        Sweep other = Sweep.of(bowl()).vary("batch", Experiment::batch, 4).algorithm("SGD", e -> e.gossipSgd());
+        Sweep other = Sweep.of(bowl()).vary("H", Experiment::localSteps, 2).algorithm("SGD", e -> e.gossipSgd());
         assertEquals(0.9, other.ratesOf(tuned, "steps", 2).run(1).rate("SGD"));
         assertEquals(
                 "where(factor, values) needs one of 2, got 1",

@@ -27,7 +27,6 @@ public interface Metric {
         if (name.isBlank() || !name.trim().equals(name))
             throw new IllegalArgumentException(
                     "Metric.of(name, number) needs a name without blanks around it, got \"" + Quoted.of(name) + '"');
-
         return snapshot -> Map.of(name, new double[] {number.applyAsDouble(snapshot)});
     }
 }

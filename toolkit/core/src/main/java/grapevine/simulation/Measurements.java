@@ -133,7 +133,6 @@ final class Measurements {
     }
 
     private Measurement measurement(Map<String, double[]> values) {
-
         CrashedClients crashed = crashed();
         return new Measurement(
                 execution.round(),

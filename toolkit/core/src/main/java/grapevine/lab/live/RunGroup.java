@@ -22,7 +22,6 @@ import grapevine.lab.setup.FileContents;
 import grapevine.lab.setup.ForkText;
 import grapevine.lab.setup.Lineage;
 import grapevine.lab.setup.Saving;
-import grapevine.lab.warnings.UnusedExamples;
 import grapevine.lab.warnings.WarningLog;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -191,7 +190,6 @@ public final class RunGroup {
                         run.simulation().task(),
                         runs.values().stream().map(other -> other.runner.setup));
         }
-        UnusedExamples.print(runs.values().stream().map(run -> run.experiment.setup()));
         return this;
     }
 

@@ -11,7 +11,6 @@ import grapevine.lab.store.ReuseCheck;
 import grapevine.lab.trials.Job;
 import grapevine.lab.trials.RunStore;
 import grapevine.lab.trials.Trials;
-import grapevine.lab.warnings.UnusedExamples;
 import grapevine.lab.warnings.WarningLog;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -47,9 +46,10 @@ public final class SweepTrials {
         trials = new Trials(cells, store, plan.places().cluster());
         whole.table(); // rejects equal names
 
+        boolean withData = cells.stream().allMatch(cell -> cell.published.reused == 0);
+        if (plan.choices() != null) plan.choices().requireUsed(withData, plan.rounds());
         WarningLog log = new WarningLog();
         cells.forEach(cell -> cell.warnTo(log));
-        UnusedExamples.print(cells.stream().flatMap(Cell::firstSetup));
     }
 
     /** Published runs are taken before any data are loaded, so the cells are made again if these turn out to be others. */
