@@ -571,23 +571,21 @@ public final class Experiment extends Facade<ExperimentSettings> {
     }
 
     /**
-     * Saves the run to this file every {@code rounds} rounds, >= 1. If the file holds the same run, with the same code
-     * and data and no more rounds than a call asks for, that call goes on from there. Anything else in the file is kept in
-     * the folder {@code NAME.kept}. A note says which happened.
+     * Saves the run to this file every {@code rounds} rounds, >= 1. If a checkpoint of the same run is there, with the
+     * same code, data and rules and no more rounds than a call asks for, that call goes on from there. Each experiment
+     * has its own: the file holds the latest, and the folder {@code NAME.kept} all others, so runs and kernels may share
+     * a path.
      *
-     * <p>{@code Run.resume(path)} goes on saving to the file that it is given. If the file cannot be written, the run stops
-     * after the current round, and the previous file stays.
+     * <p>{@code Run.resume(path)} goes on saving to the file that it is given. A path that cannot be written is refused
+     * before the first round. If writing fails later, the run stops after the current round, and the previous file stays.
      *
-     * <p>That folder keeps the three newest runs, and of the others the two with most rounds and the two that took
-     * longest. Damaged and foreign files are never deleted. If several calls continue one run, the last checkpoint of
-     * each call is kept, so that running the cells again repeats few rounds. In a loop of {@code run(20)}, choose an
-     * interval that divides 20, since a call that has done less than an interval leaves no checkpoint. Up to 100 of
-     * these stay within 1 GB, but at least three.
+     * <p>If several calls continue one run, the last checkpoint of each call is kept, so that running the cells again
+     * repeats few rounds. In a loop of {@code run(20)}, choose an interval that divides 20, since a call that has done
+     * less than an interval leaves no checkpoint. Up to 100 such earlier states of a run stay within 1 GB, but at least
+     * three.
      *
-     * <p>A lambda is recognised by the whole statement in which it stands. So if the experiment has one, put {@code
-     * run(200)} into another statement, or raising the rounds will start the run again. A run whose code cannot be
-     * recognised goes on only by {@code resume(path)}, and so does one from before a correction of Grapevine. Two
-     * kernels may share the file. Claims and {@code play()} write no checkpoints.
+     * <p>A run whose code cannot be recognised goes on only by {@code resume(path)}. Claims and {@code play()} write no
+     * checkpoints.
      */
     public Experiment checkpointEvery(int rounds, Path path) {
         return with(Setup::checkpointEvery).to(new Saving(rounds, path));

@@ -565,6 +565,9 @@ public final class Run extends Facade<LiveRun> implements AutoCloseable, Drawabl
     /**
      * Continues a saved run, bit for bit as if it had never stopped. If the file was written by
      * {@code checkpointEvery(rounds, path)}, the run goes on saving to it, even if it was moved.
+     *
+     * <p>If its data or its code have changed, it has its history, its models and its state, but refuses further rounds
+     * and new measurements. {@code fork(e -> e)} goes on with what is there now.
      */
     public static Run resume(Path saved) {
         return of(LiveRun.resume(null, Arguments.required("resume", saved)));

@@ -120,42 +120,70 @@ public enum Notice {
     /** A peer's process has died, and goes on from its checkpoint. */
     PEER_RESTARTS(Level.NOTE),
 
-    // Settings.
+    // Settings whose effect users study. A run prints them through its WarningLog.
 
-    /** Options that are ignored, void a guarantee or work against each other; the package {@code lab.warnings} finds them. */
+    /**
+     * Fifteen warnings. The chosen fault voids a guarantee, disconnects the graph (by a crash, by a trace), loses or
+     * destabilises delayed messages (three, and one for a fork), or lets a compression's error grow (two). The draw has
+     * given a defence too many attackers or too few messages, or left all attackers out. A trace begins late, a graph has
+     * no names to join by, the data make epsilon infinite, or the user's server has sent nothing.
+     */
     OPTIONS(Level.WARNING),
-    /** What an option does here, or what a fork cannot carry over. */
+    /**
+     * Eight notes. A fork starts its algorithm anew, or goes on without a state that no longer applies or cannot be
+     * repeated. Sites have no test rows. The user's code leaves a message unread, leaves its optimizers' buffers open, or
+     * calls DJL's median or its unseeded random numbers.
+     */
     OPTION_EFFECT(Level.NOTE),
-    /** A later call, factor or tuning replaces a choice. */
-    REPLACED_SETTING(Level.WARNING),
-    /** The model does not suit the algorithm or the task. */
-    UNSUITED_MODEL(Level.WARNING),
-    /** A user's name is also that of a column. */
-    NAME_CLASH(Level.WARNING),
-    /** How a sweep has chosen its rates, or finds the round of a target. */
-    TUNING(Level.NOTE),
-    /** A sweep has tuned by a guess, by another metric, or for a target that no run has reached. */
-    DOUBTFUL_TUNING(Level.WARNING),
-    /** Contenders have different data or budgets. */
-    UNFAIR_CLAIM(Level.WARNING),
+
+    // Sweeps and claims.
+
+    /** Progress: runs are repeated for the round of a target. */
+    FINDING_TARGET(Level.NOTE),
+    /** Some cells keep their rates, since the other sweep has tuned only the rest. */
+    OWN_RATES(Level.NOTE),
+    /** No rate has reached the target; only more rounds or an easier target help. */
+    TARGET_MISSED(Level.WARNING),
+    /** A task of the user's has not said which of its scores is better. */
+    GUESSED_GOAL(Level.WARNING),
+    /** Runs with the user's loss are tuned by the task's score, which is often what is meant. */
+    TUNED_BY_TASK(Level.NOTE),
+    /** Contenders have different data, which a claim about data needs. */
+    OTHER_TEST_DATA(Level.WARNING),
+    /** A contender's rounds have ended before its bytes, which only its runs show. */
+    UNSPENT_BUDGET(Level.WARNING),
+    /** A pilot has found the unequal budget that its claim would refuse. */
+    PILOT_OVERSPENDS(Level.WARNING),
 
     // Stored results.
 
-    /** Which checkpoint a run goes on from, and what happens to the others. */
-    CHECKPOINT(Level.NOTE),
-    /** A file that would have been replaced is kept under another name. */
+    /** From which round a run goes on. */
+    CHECKPOINT_USED(Level.NOTE),
+    /** Why a run begins anew although its experiment has a checkpoint. */
+    CHECKPOINT_UNUSED(Level.NOTE),
+    /** Why stored runs are computed again. */
+    COMPUTED_AGAIN(Level.NOTE),
+    /** Where a foreign or damaged file is kept. */
     KEPT_COPY(Level.NOTE),
-    /** Stored runs are outdated, unchecked, or computed again. */
-    REUSE(Level.NOTE),
-    /** A file was written under other rules or versions than today's. */
-    OLD_FILE(Level.NOTE),
     /** A picture was repeated with its own numbers. */
     REPEATED(Level.NOTE),
-    /** Code, data or a model differ from those with which a file was written. */
-    CHANGED_INPUT(Level.WARNING),
     /** A picture was repeated with other numbers. */
     OTHER_NUMBERS(Level.WARNING),
-    /** Something cannot be written, read back or deleted. */
+    /** A stored run has followed a rule that has been corrected since; its past cannot change. */
+    TODAYS_RULES(Level.NOTE),
+    /** A judgement is older than a correction, and holds no experiments that could be checked. */
+    OLD_JUDGEMENT(Level.NOTE),
+    /** A stored run's model ends in the wrong outputs, and has to open as it was saved. */
+    OLD_OUTPUTS(Level.WARNING),
+    /** A stored run's tokenizer has lacked its settings, and has to open as it was saved. */
+    OTHER_MODEL_FILES(Level.WARNING),
+    /** A stored model was trained on features that are now computed differently. */
+    OTHER_FEATURES(Level.WARNING),
+    /** No hash covers the user's code, so its results cannot be found again. */
+    UNKNOWN_CODE(Level.WARNING),
+    /** A cluster keeps giving other numbers than this machine. */
+    CLUSTER_DIFFERS(Level.WARNING),
+    /** A file has become unwritable during a sweep, which must not lose the results. */
     NOT_SAVED(Level.WARNING);
 
     private enum Level {

@@ -9,7 +9,7 @@ import java.util.List;
  * @param method the algorithm, such as {@code KlAdam}; empty if unknown
  * @param setting everything else, the most important first, such as {@code digits, ring(8), Dirichlet(0.1)}
  * @param overSeeds whether each metric has a number per seed, as in the average of a sweep, instead of one per client
- * @param changes what forks have changed, the oldest first
+ * @param changes what forks have changed, and where a resumed run has met corrected rules; the oldest first
  * @param missingSeeds what charts say if an average lacks seeds, such as {@code 2 of 6 seeds (4 diverged)}; else empty
  */
 public record Subject(
@@ -26,6 +26,14 @@ public record Subject(
      * @param label such as {@code learningRate(0.03)}
      */
     public record Change(int round, String label) {
+        /** The label of the round after which a resumed run has followed rules that were corrected since it was saved. */
+        public static final String CORRECTED = "corrected rules";
+
+        /** Whether the user has made it. */
+        public boolean isFork() {
+            return !label.equals(CORRECTED);
+        }
+
         @Override
         public String toString() {
             return label + " from round " + round;

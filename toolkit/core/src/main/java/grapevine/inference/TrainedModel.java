@@ -111,7 +111,7 @@ public final class TrainedModel extends Facade<Predictor> {
 
     private static TrainedModel read(Path path, Supplier<? extends Block> block) {
         return new TrainedModel(ModelFile.read(LOAD, path, file -> {
-            file.featuresNote().ifPresent(note -> Notice.CHANGED_INPUT.print(path.getFileName() + ": " + note));
+            file.featuresNote().ifPresent(note -> Notice.OTHER_FEATURES.print(path.getFileName() + ": " + note));
             return Predictor.of(file, block);
         }));
     }

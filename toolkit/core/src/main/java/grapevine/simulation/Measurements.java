@@ -152,7 +152,7 @@ final class Measurements {
     }
 
     private boolean atFork(int round) {
-        return chosen.subject().changes().stream().anyMatch(change -> change.round() == round);
+        return chosen.subject().changes().stream().anyMatch(change -> change.isFork() && change.round() == round);
     }
 
     boolean outdated(Measurement row) {

@@ -133,7 +133,7 @@ public record PretrainedModel(String name, String commit, Path folder, String sh
         }
         String got = files.sha256();
         if (!got.equals(sha256) && files.filesSha256().equals(sha256)) {
-            Notice.CHANGED_INPUT.print(
+            Notice.OTHER_MODEL_FILES.print(
                     "warning: " + label() + " goes on without the settings of its tokenizer, as in the"
                             + " version that saved it; call " + this + " again to use them");
             return new ModelFiles(files, false);

@@ -88,7 +88,7 @@ public final class ClaimTrials implements Trials.Group {
                         .distinct()
                         .count()
                 > 1)
-            Notice.UNFAIR_CLAIM.print(
+            Notice.OTHER_TEST_DATA.print(
                     "The contenders have different data; their scores compare only if the test examples are the same.");
         claim.requireUsedChoices();
         for (ContenderSettings one : contenders.values())
@@ -401,7 +401,7 @@ public final class ClaimTrials implements Trials.Group {
             Notice.FAILED_TRAINING.print(contender + " diverged with every seed.");
         if (claim.unit().equals("bytes"))
             Job.unspent(side.cost(), contender.bytes(), contender.rounds())
-                    .ifPresent(warning -> Notice.UNFAIR_CLAIM.print(contender + ": " + warning));
+                    .ifPresent(warning -> Notice.UNSPENT_BUDGET.print(contender + ": " + warning));
         return side;
     }
 

@@ -47,7 +47,7 @@ public final class JudgementFile {
             Records.require(complete(data), damaged + ", which is damaged or something else");
             int revision = RunResult.GSON.fromJson(json, Header.class).revision();
             if (revision < Corrections.REVISION)
-                Notice.OLD_FILE.print(
+                Notice.OLD_JUDGEMENT.print(
                         file + " was judged before a correction of Grapevine; claim.run() judges it today.");
             return new Evidence(data, List.of(), revision);
         } catch (JsonParseException | NumberFormatException | TextDecoder.WrongEncoding e) {

@@ -47,7 +47,7 @@ public final class PilotTable {
                         value.equals(tuning.chosen()) ? "yes" + (missing.isEmpty() ? "" : "; " + missing) : missing);
             });
         });
-        trials.overspent(spent, ClaimTrials.OVERSPEND).ifPresent(Notice.UNFAIR_CLAIM::print);
+        trials.overspent(spent, ClaimTrials.OVERSPEND).ifPresent(Notice.PILOT_OVERSPENDS::print);
         scores.setPrintFormatter(NumberColumnFormatter.fixedWithGrouping(DECIMALS));
         costs.setPrintFormatter(NumberColumnFormatter.fixedWithGrouping(costs.max() >= 1000 ? 0 : 2));
         Table table = Table.create(claim.statement(), roles, names, values, scores, chosen);

@@ -52,7 +52,7 @@ public final class Answers {
     public Optional<String> find(JobParcel job, Supplier<Optional<JobContents>> contents, Supplier<Job> run)
             throws IOException {
         if (job.label.obstacle() != null && said.add(job.label.obstacle()))
-            Notice.REUSE.print("Answers in " + folder
+            Notice.UNKNOWN_CODE.print("Answers in " + folder
                     + " are found by what is sent, and only their first rounds are checked, since "
                     + job.label.obstacle() + ". After such a change, give the jobs another file.");
         Optional<OldKeys.Found> old = Files.exists(file(job.name())) ? Optional.empty() : oldName(contents);
@@ -65,7 +65,7 @@ public final class Answers {
             if (stored.revision() < Corrections.REVISION) {
                 Optional<ReuseCheck.Objection> outdated =
                         ReuseCheck.outdated(stored.revision(), run.get().setup());
-                outdated.map(found -> found.note(folder)).filter(said::add).ifPresent(Notice.REUSE::print);
+                outdated.map(found -> found.note(folder)).filter(said::add).ifPresent(Notice.COMPUTED_AGAIN::print);
                 if (outdated.isPresent()) return Optional.empty();
             }
             ReuseCheck.Repeatable again = first -> run.get().difference(first);
@@ -114,12 +114,12 @@ public final class Answers {
         }
         if (objection.get().failed() || Files.exists(outdated)) {
             if (said.add("kept"))
-                Notice.CHANGED_INPUT.print(
+                Notice.CLUSTER_DIFFERS.print(
                         folder + " holds runs " + objection.get().text() + ". They are used as the cluster gave them.");
             return true;
         }
         HeldFiles.move(file, outdated, StandardCopyOption.REPLACE_EXISTING);
-        if (said.add(objection.get().text())) Notice.REUSE.print(objection.get().note(folder));
+        if (said.add(objection.get().text())) Notice.COMPUTED_AGAIN.print(objection.get().note(folder));
         return false;
     }
 

@@ -47,7 +47,7 @@ public record JobFile(Path file, OwnFunctions functions) implements Machines {
 
     /** Puts the jobs into the file, and prints how to do them. */
     private void write(List<ByteBuffer> waiting) throws IOException {
-        if (JobFileMerge.isForeign(file)) Notice.NOT_SAVED.print(new KeptCopies(file).keepUnknown());
+        if (JobFileMerge.isForeign(file)) Notice.KEPT_COPY.print(new KeptCopies(file).keepUnknown());
         List<ByteBuffer> all = JobFileMerge.merged(file, waiting);
         byte[] packed = Parcel.pack(all.stream().map(ByteBuffer::array).toArray());
         WholeFile.write(file, beside -> Files.write(beside, packed));

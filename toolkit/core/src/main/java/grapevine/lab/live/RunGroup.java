@@ -78,9 +78,6 @@ public final class RunGroup {
         if (experiments.length == 0)
             throw new IllegalArgumentException("compare(experiments) needs at least one experiment, got none");
 
-        Saving.requireOwnFiles(
-                "compare(experiments)",
-                Arrays.stream(experiments).map(e -> e.setup().checkpointEvery()));
         List<String> labels = labels(experiments);
         Map<String, LiveRun> runs = new LinkedHashMap<>();
         for (int k = 0; k < experiments.length; k++) {
@@ -106,9 +103,6 @@ public final class RunGroup {
 
         if (Arrays.stream(given).distinct().count() < given.length)
             throw new IllegalArgumentException("compare(others) needs different runs, got one twice");
-        Saving.requireOwnFiles(
-                "compare(others)",
-                Arrays.stream(given).map(run -> run.experiment.setup().checkpointEvery()));
         Map<String, LiveRun> runs = new LinkedHashMap<>();
         List<String> labels =
                 labels(Arrays.stream(given).map(run -> run.experiment).toArray(ExperimentSettings[]::new));

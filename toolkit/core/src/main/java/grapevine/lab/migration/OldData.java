@@ -189,7 +189,7 @@ public final class OldData {
             from.encoder().get().checkOutputs(data);
             return setup;
         } catch (IllegalArgumentException refused) {
-            Notice.CHANGED_INPUT.print(
+            Notice.OLD_OUTPUTS.print(
                     "The experiment opens as it was saved, but its scores are wrong: " + refused.getMessage());
             return setup.with(Setup::learning)
                     .to(Change.of(from, FromData::rules)

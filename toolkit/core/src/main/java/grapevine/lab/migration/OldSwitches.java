@@ -66,7 +66,7 @@ final class OldSwitches {
         if (!type.getName().startsWith("grapevine.")) return Optional.empty();
         boolean chosen = components.keySet().removeAll(SWITCHES.getOrDefault(type.getSimpleName(), List.of()));
         if (chosen && !Source.class.isAssignableFrom(type))
-            Notice.OLD_FILE.print(
+            Notice.TODAYS_RULES.print(
                     "The job or plan asks for a rule that has been corrected, and runs under today's rules.");
         return Optional.ofNullable(WRAPPERS.get(type.getSimpleName())).map(components::get);
     }

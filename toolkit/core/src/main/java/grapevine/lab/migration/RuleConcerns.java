@@ -1,5 +1,8 @@
 package grapevine.lab.migration;
 
+import grapevine.algorithms.FedAvg;
+import grapevine.core.evaluation.TestSample;
+import grapevine.lab.setup.OwnTask;
 import grapevine.algorithms.Bristle;
 import grapevine.algorithms.FedGela;
 import grapevine.algorithms.Kafal;
@@ -132,6 +135,23 @@ final class RuleConcerns {
             return hasOwnModel(setup) || names(setup, "BatchNorm");
         if (!CodeHash.isFromCell(own.block())) return !(own.block() instanceof TextEncoder);
         return OwnBlocks.normaliseBatches(own);
+    }
+
+    static boolean samplesTestTexts(Setup setup) {
+        return setup.learning() instanceof FromData data
+                && data.encoder().filter(encoder -> encoder.curveExamples() < Integer.MAX_VALUE).isPresent();
+    }
+
+    /** The clients of plain FedAvg all have one model, so their sample has the scores of all. */
+    static boolean samplesClients(Setup setup) {
+        int tested = setup.learning() instanceof OwnTask own ? own.task().tested() : TestSample.MOST_CLIENTS;
+        boolean oneModel = setup.served()
+                && is(setup, FedAvg.class)
+                && setup.observation().metric().isEmpty()
+                && setup.channel().compressAnswers() == null
+                && !trainsWith(setup, LocalParameters.class)
+                && !(setup.learning() instanceof FromData data && (data.localStatistics() || data.shift() != null));
+        return !setup.centralized() && setup.topology().clients() > tested && !oneModel;
     }
 
     static boolean namesLayersOfOwnModel(Setup setup) {

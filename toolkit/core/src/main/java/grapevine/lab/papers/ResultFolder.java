@@ -209,7 +209,7 @@ public final class ResultFolder implements Identified {
                     file == null ? key.obstacle() : key.equals(key(settings, compute)) ? null : StoredKey.CHANGES_STATE;
             if (obstacle == null) save(numbers, file);
             else if (cache != null)
-                Notice.NOT_SAVED.print(NUMBERS + " does not save " + name + ", since " + obstacle + ".");
+                Notice.UNKNOWN_CODE.print(NUMBERS + " does not save " + name + ", since " + obstacle + ".");
             return numbers;
         } catch (IOException e) {
             throw new UncheckedIOException(

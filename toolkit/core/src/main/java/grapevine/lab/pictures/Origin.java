@@ -314,7 +314,7 @@ public record Origin(
                                 stored,
                                 origin.runs.stream().flatMap(Origin::setups).toList())
                         .map(rules -> "The picture is repeated under today's rules. When it was made, " + rules + ".")
-                        .ifPresent(Notice.OLD_FILE::print);
+                        .ifPresent(Notice.TODAYS_RULES::print);
                 return origin;
             });
         } catch (UncheckedIOException missing) {

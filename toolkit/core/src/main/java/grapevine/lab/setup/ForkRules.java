@@ -57,10 +57,6 @@ public final class ForkRules {
                     ForkRules::ofProtocol,
                     "the same graphs, channel, availability, timing and local steps if a protocol replaces the server,"
                             + " since its state follows from them");
-        Saving own = before.checkpointEvery(), other = after.checkpointEvery();
-        if (own != null && other != null && own.file().equals(other.file()))
-            throw new IllegalArgumentException(NEEDS + "a file of its own for checkpointEvery(rounds, path), got "
-                    + other.path() + ", to which the first run saves");
     }
 
     private record Pair(Setup before, Setup after) {

@@ -34,21 +34,7 @@ public record Saving(int rounds, Path path) {
         return round % rounds == 0;
     }
 
-    Path file() {
-        return path.normalize();
-    }
-
     public boolean isTo(Path other) {
-        return file().equals(other.toAbsolutePath().normalize());
-    }
-
-    /** Rejects two runs that save themselves to the same file. */
-    public static void requireOwnFiles(String call, Stream<Saving> savings) {
-        Set<Path> files = new HashSet<>();
-        savings.filter(Objects::nonNull)
-                .forEach(saving -> require(
-                        files.add(saving.file()),
-                        call + " needs a path of its own for each checkpointEvery(rounds, path), got " + saving.path()
-                                + " twice"));
+        return path.normalize().equals(other.toAbsolutePath().normalize());
     }
 }

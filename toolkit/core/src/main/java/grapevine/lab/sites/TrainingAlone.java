@@ -1,5 +1,6 @@
 package grapevine.lab.sites;
 
+import grapevine.core.Subject;
 import static grapevine.base.Records.require;
 
 import grapevine.SiteGains;
@@ -78,7 +79,7 @@ public final class TrainingAlone {
     private static Setup setup(LiveRun run) {
         Setup together = run.experiment.setup();
         int clients = together.topology().clients();
-        require(run.runner.lineage.changes().isEmpty(), NEEDS + "one experiment for all rounds, got a fork" + REMEDY);
+        require(run.runner.lineage.changes().stream().noneMatch(Subject.Change::isFork), NEEDS + "one experiment for all rounds, got a fork" + REMEDY);
         require(clients > 1, NEEDS + "several clients, got 1; use a graph with a client for each site");
         require(together.timing().clocks() == null, NEEDS + "synchronous rounds, got asynchronous()" + REMEDY);
         return together.unsaved()

@@ -130,7 +130,7 @@ final class CheckpointStore {
         summaries.put(stamp(copy), Optional.of(copied));
         if (kept != null && !kept.contains(copied)) kept.add(0, copied);
         if (own.isEmpty() && superseded.isEmpty() && held.identity().settings().equals(identity.settings()))
-            Notice.CHECKPOINT.print(file + " held " + rounds(held) + " "
+            Notice.CHECKPOINT_UNUSED.print(file + " held " + rounds(held) + " "
                     + held.identity().relation(identity) + ". It is kept as " + copy + ".");
         return true;
     }

@@ -216,7 +216,7 @@ public final class Checkpointer {
                 checked.computeIfAbsent(next.get(), first -> ReuseCheck.repeat(this::difference, first, call));
         if (objection.isEmpty()) return true;
         store.outdate(saved);
-        if (!toldOutdated) Notice.REUSE.print(objection.get().note(saved.file()));
+        if (!toldOutdated) Notice.COMPUTED_AGAIN.print(objection.get().note(saved.file()));
         toldOutdated = true;
         return false;
     }
@@ -245,7 +245,7 @@ public final class Checkpointer {
             store.takeBack(saved.file());
             save(Saving.CALL, saving.path(), experiment);
         }
-        Notice.CHECKPOINT.print("The run goes on from round " + saved.round() + " of " + saving.path() + ".");
+        Notice.CHECKPOINT_USED.print("The run goes on from round " + saved.round() + " of " + saving.path() + ".");
         return true;
     }
 
@@ -282,7 +282,7 @@ public final class Checkpointer {
                 json.addProperty(CheckpointSummary.CALL_ROUNDS, loop.round() - callStart);
                 store.replace(call, loop.checkpoint(json), identity(json));
                 if (obstacle != null && !toldObstacle)
-                    Notice.NOT_SAVED.print(
+                    Notice.UNKNOWN_CODE.print(
                             "Only experiment.resume(path) will go on from " + path + ", since " + obstacle + ".");
                 toldObstacle |= obstacle != null;
                 savedRound = loop.round();

@@ -93,7 +93,7 @@ record SweepChoices(SweepSettings sweep, List<ExperimentSettings> experiments) {
                 "ratesOf(results) needs a learning rate for one of the cells, got none for " + names
                         + "; give them the names that they have there, or call ratesOf(results, factor, value)");
         if (!untuned.isEmpty())
-            Notice.TUNING.print(
+            Notice.OWN_RATES.print(
                     "ratesOf(results) has no learning rate for these, which keep their own: " + names + ".");
     }
 

@@ -146,18 +146,12 @@ public record SweepPlan(
             require(
                     sweep.tuningRuns() == 0 || seed != sweep.tuningSeed(),
                     "run(rounds) needs a tuning seed that is not reported, got " + seed + "; call tunedOn(1001)");
-        int runs = sweep.seeds().length + (int) sweep.tuningRuns(); // per cell
         require(
                 sweep.settings().containsAll(sweep.budgets().keySet()),
                 "run(rounds) needs budgets for its settings, got one for the sweep without settings; call"
                         + " untilBytes(setting, bytes) after setting(name, change)");
 
         if (sweep.steps() != null) requireEqualParticipation(cells);
-        Saving.requireOwnFiles(
-                "run(rounds)",
-                cells.stream()
-                        .flatMap(cell ->
-                                Collections.nCopies(runs, cell.get(0).setup().checkpointEvery()).stream()));
     }
 
     private static void requireEqualParticipation(List<List<ExperimentSettings>> cells) {

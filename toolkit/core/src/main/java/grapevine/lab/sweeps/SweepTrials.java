@@ -85,7 +85,7 @@ public final class SweepTrials {
                 .map(Cell::toString)
                 .toList();
         if (!missed.isEmpty())
-            Notice.DOUBTFUL_TUNING.print(
+            Notice.TARGET_MISSED.print(
                     "warning: no run for tuning has reached the target in " + Quoted.of(String.join("; ", missed))
                             + ", so the one that ended nearest was taken; choose more rounds or an easier target.");
         if (plan.described().goal() != null) return;
@@ -96,7 +96,7 @@ public final class SweepTrials {
     }
 
     void warnOfGuess(String metric) {
-        Goal.guessWarning(metric).filter(notes::add).ifPresent(Notice.DOUBTFUL_TUNING::print);
+        Goal.guessWarning(metric).filter(notes::add).ifPresent(Notice.GUESSED_GOAL::print);
     }
 
     /** Repeats the runs up to a target, as far as they have not measured every round on the way. */
@@ -107,7 +107,7 @@ public final class SweepTrials {
             for (Cell cell : cells) {
                 cell.find(target);
                 if (System.nanoTime() - start > PATIENCE && notes.add(target))
-                    Notice.TUNING.print("The runs are repeated up to their target, to find its round; keep(\"" + target
+                    Notice.FINDING_TARGET.print("The runs are repeated up to their target, to find its round; keep(\"" + target
                             + "\") on the sweep finds it while they run.");
             }
         } finally {
@@ -125,7 +125,7 @@ public final class SweepTrials {
                         "The sweep has tuned by " + goal.metric() + ", which is not the loss of your own that its runs"
                                 + " minimise; highest(metric) or lowest(metric) says what to tune by.")
                 .filter(notes::add)
-                .forEach(Notice.TUNING::print);
+                .forEach(Notice.TUNED_BY_TASK::print);
     }
 
     public int done() {

@@ -69,7 +69,7 @@ public final class RunStore {
 
     private void warnIfUnidentified(StoredKey key, Job job) {
         if (key.name() == null && notes.add(key.obstacle()))
-            Notice.NOT_SAVED.print("saveTo(path) does not save " + job.call() + ", since " + key.obstacle() + ".");
+            Notice.UNKNOWN_CODE.print("saveTo(path) does not save " + job.call() + ", since " + key.obstacle() + ".");
     }
 
     public boolean has(Job job) {
@@ -133,6 +133,6 @@ public final class RunStore {
 
     /** Prints each note on stored runs once. */
     public void printNotes() {
-        waiting.stream().filter(notes::add).forEach(Notice.REUSE::print);
+        waiting.stream().filter(notes::add).forEach(Notice.COMPUTED_AGAIN::print);
     }
 }
