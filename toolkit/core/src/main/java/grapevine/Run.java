@@ -243,7 +243,7 @@ public final class Run extends Facade<LiveRun> implements AutoCloseable, Drawabl
     /**
      * The current mean of a metric over the clients that count, on the whole test set, or the largest {@code epsilon}; {@code history().metrics()} lists
      * the names. It also takes {@code accuracy_min}, {@code spectralGap} or {@code "rounds until accuracy >= 0.8"},
-     * for which the run is repeated up to that round unless the experiment has {@code evaluateEvery}.
+     * which is where the curve first reaches that. For this, the run is repeated unless it has {@code evaluateEvery}.
      */
     public double value(String metric) {
         return inside().value(metric);
@@ -252,7 +252,8 @@ public final class Run extends Facade<LiveRun> implements AutoCloseable, Drawabl
     /** Measures a metric once, now, without adding it to the history: one row per client. */
     public Table measure(Metric metric) {
         Arguments.required("measure", metric);
-        return read(runner -> ClientTable.numbered(Tables.measured(runner.loop.measure(metric)), runner.loop));
+        return read(
+                runner -> ClientTable.numbered(Tables.measured(runner.loop.measureEveryClient(metric)), runner.loop));
     }
 
     /** The current mean accuracy of the clients' models on all test examples, in [0, 1]. */
@@ -285,8 +286,7 @@ public final class Run extends Facade<LiveRun> implements AutoCloseable, Drawabl
     /**
      * A row for each client: its examples and neighbours, whether it attacks or is absent, and its current scores.
      *
-     * <p>It has scores for at most 100 clients, and none for attackers. For that reason, {@code film} and {@code
-     * trajectories} need a run without attackers.
+     * <p>It has no scores for attackers. For that reason, {@code film} and {@code trajectories} need a run without them.
      */
     public Table clients() {
         return read(

@@ -1,6 +1,8 @@
 package grapevine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.channel.ConstantTime;
 import grapevine.core.Metric;
@@ -14,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tech.tablesaw.api.Table;
 
-/** Users' names that tables have for other columns. */
+/** Users' names that tables have for other columns.  */
 class ColumnNamesTest {
     private static final Experiment RING = Experiment.ring(4).consensusOnly();
     private static final double MARK = 4711;
@@ -40,40 +42,8 @@ class ColumnNamesTest {
     }
 
     @Test
-    void aTakenNameGetsANumber() {
-        Table history = sweep(RING.metric(Metric.of("Bytes", now -> MARK)).metric(Metric.of("seed", now -> MARK)))
-                .run(1)
-                .tidy();
-
-        assertEquals("7", history.getString(1, "seed"));
-        assertEquals(8 * 8, history.longColumn("bytes").getLong(1));
-        assertEquals(MARK, history.doubleColumn("seed (2)").getDouble(1));
-        assertEquals(MARK, history.doubleColumn("Bytes (2)").getDouble(1));
-    }
-
-    @Test
-    void aMetricOfEachClientLeavesTheOtherColumnAsItIs() {
-        for (String name : List.of("Value", "distanceFromMean"))
-            try (Run plain = RING.run(0);
-                    Run run = RING.metric(perClient(name)).run(0)) {
-                assertEquals(
-                        plain.clients().column(name).asList(),
-                        run.clients().column(name).asList());
-                assertEquals(MARK, run.clients().doubleColumn(name + " (2)").getDouble(0));
-            }
-    }
-
-    @Test
-    void aMetricKeepsItsNameWhereThatIsFree() {
-        try (Run run = RING.metric(perClient("Seed")).run(1)) {
-            assertEquals(MARK, run.value("Seed"));
-            assertEquals(MARK, run.table().doubleColumn("Seed").getDouble(1));
-        }
-    }
-
-    @Test
     @Tag("slow")
-    void aMetricNamedLikeAnyColumnLosesNoColumn() {
+    void aMetricNamedLikeAnyColumnIsRefusedBeforeTheFirstRound() {
         Experiment faulty = RING.availability(a -> a.crash(1, 3))
                 .timing(t -> t.link(new ConstantTime(2)))
                 .metric(perClient("first"));
@@ -84,12 +54,12 @@ class ColumnNamesTest {
         for (String column : names) {
             String upper = column.toUpperCase(Locale.ROOT),
                     name = upper.equals(column) ? column.toLowerCase(Locale.ROOT) : upper;
-            assertEquals(
-                    usual.stream().map(Table::columnCount).toList(),
-                    tables(faulty, perClient(name)).stream()
-                            .map(Table::columnCount)
-                            .toList(),
-                    name);
+            String told = assertThrows(
+                            IllegalArgumentException.class,
+                            () -> faulty.metric(perClient(name)).run(0),
+                            name)
+                    .getMessage();
+            assertTrue(told.startsWith("metric(metric) needs a name of its own, got \"" + name + '"'), name + told);
         }
     }
 

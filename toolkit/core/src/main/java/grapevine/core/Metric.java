@@ -4,7 +4,10 @@ import grapevine.base.Quoted;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
-/** Something to measure during a run. Measuring does not change the run. */
+/**
+ * Something to measure during a run. Measuring does not change the run. A run refuses a name that is built in, such as
+ * {@code accuracy}, that another metric has, or that tables use, such as {@code seed}.
+ */
 public interface Metric {
 
     /**
@@ -24,6 +27,7 @@ public interface Metric {
         if (name.isBlank() || !name.trim().equals(name))
             throw new IllegalArgumentException(
                     "Metric.of(name, number) needs a name without blanks around it, got \"" + Quoted.of(name) + '"');
+
         return snapshot -> Map.of(name, new double[] {number.applyAsDouble(snapshot)});
     }
 }

@@ -29,6 +29,7 @@ import grapevine.simulation.rounds.Snapshots;
 import grapevine.simulation.rounds.SynchronousRounds;
 import grapevine.simulation.rounds.TraceLimits;
 import java.lang.ref.Cleaner;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -303,10 +304,21 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
         return measurements.latest();
     }
 
-    /** The current measurement on the whole test set. */
+    /** The current measurement, without any sample. Clients that all have one model may have fewer numbers. */
     public Measurement latestFull() {
         requireOpen();
         return measurements.latestFull();
+    }
+
+    /** As {@link #latestFull}, but always with a number for each honest client. */
+    public Measurement latestOfEveryClient() {
+        requireOpen();
+        return measurements.latestOfEveryClient();
+    }
+
+    /** Refuses these metrics if a name of theirs is taken, as soon as they have been measured. */
+    public void checkNamesOf(Predicate<Metric> metrics) {
+        measurements.names.check(metrics);
     }
 
     /** The measurements that were due, without a new one. */
@@ -339,7 +351,13 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
     @Override
     public Map<String, double[]> measure(Metric metric) {
         requireOpen();
-        return measurements.measure(List.of(metric), false);
+        return measurements.measure(List.of(metric), Measurements.Purpose.VIEW);
+    }
+
+    /** As {@link #measure}, but never on a sample of the clients. */
+    public Map<String, double[]> measureEveryClient(Metric metric) {
+        requireOpen();
+        return measurements.measure(List.of(metric), Measurements.Purpose.FINAL);
     }
 
     /** The models of each round that is kept as a draw, the oldest first, shape (draws, n, d). */
@@ -441,16 +459,17 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
     }
 
     /**
-     * Goes on from where another run of the same clients, task and kind of rounds is, which stays as it is. Returns a
-     * sentence for each thing that could not be carried over.
+     * Goes on from where another run of the same clients, task and kind of rounds is, which stays as it is. Returns
+     * sentences on what could not be carried over.
      */
     public List<String> continueFrom(Simulation<?> other) {
         requireOpen();
         other.requireOpen();
         memory.beforeRestoring();
-        List<String> notes = Handover.of(other.execution, execution);
-        if (!draws.continueFrom(other.draws, execution.round()))
-            notes.add("The draws of earlier rounds are missing, as far as the first run has not kept them.");
+        List<String> notes = new ArrayList<>(), lost = new ArrayList<>();
+        Handover.of(other.execution, execution, lost::add).ifPresent(notes::add);
+        if (!draws.continueFrom(other.draws, execution.round())) lost.add("the draws that the first run has not kept");
+        if (!lost.isEmpty()) notes.add("The fork goes on without " + String.join("; ", lost) + ".");
         measurements.restore(other.measurements.rows(), other.measurements.seconds);
         loggedSince = execution.round();
         return notes;

@@ -164,6 +164,11 @@ public final class MetricTable {
                 .orElseGet(() -> new MetricInfo(metric, guess(metric), LINEAR, false));
     }
 
+    /** Whether runs or experiments have a metric of this name, or derive it from one. */
+    public static boolean isBuiltIn(String metric) {
+        return TargetCost.of(metric).isPresent() || (of(metric).declared() && !OF_STUDIES.containsKey(metric));
+    }
+
     /** The distance between models that a value of a metric stands for; NaN if the metric is no such distance. */
     public static double asDistance(String metric, double value, int clients) {
         return switch (metric) {
@@ -202,14 +207,7 @@ public final class MetricTable {
                 || !of(metric).declared();
     }
 
-    /** Whether a metric scores each client's model on examples like its own. */
-    public static boolean isPersonal(String metric) {
-        String base = ClientStatistic.base(
-                TargetCost.of(metric).map(TargetCost::metric).orElse(metric));
-        return of(base).declared() && (base.startsWith("personal") || base.startsWith("own"));
-    }
-
-    /** Whether it is known to. */
+    /** Whether a metric is known to read the common test set. */
     public static boolean isTestScore(String metric) {
         return of(metric).declared() && readsTestSet(metric);
     }

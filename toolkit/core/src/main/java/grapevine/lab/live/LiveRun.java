@@ -2,18 +2,18 @@ package grapevine.lab.live;
 
 import static grapevine.base.Records.require;
 
-import grapevine.base.Notice;
 import grapevine.base.files.FileLabels;
 import grapevine.charts.figure.MissingSeeds;
 import grapevine.core.History;
 import grapevine.core.Measurement;
+import grapevine.core.Metric;
 import grapevine.core.StoppingRule;
-import grapevine.core.evaluation.TestSample;
 import grapevine.core.measures.TargetCost;
 import grapevine.lab.experiments.ChoiceCheck;
 import grapevine.lab.experiments.ExperimentSettings;
 import grapevine.lab.pictures.Origin;
 import grapevine.lab.running.Runner;
+import grapevine.lab.running.TargetSearch;
 import grapevine.lab.running.TestingHint;
 import grapevine.lab.setup.Arguments;
 import grapevine.lab.setup.ExperimentMetrics;
@@ -26,18 +26,17 @@ import grapevine.lab.tensorboard.RunEvents;
 import grapevine.lab.warnings.WarningLog;
 import grapevine.simulation.Simulation;
 import grapevine.simulation.local.PrivacyLedger;
+import grapevine.tasks.Segmentation;
 import java.nio.file.Path;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tech.tablesaw.api.Table;
 
@@ -50,7 +49,7 @@ public final class LiveRun implements AutoCloseable {
     public final RunProgress progress = new RunProgress(this);
     final RunEvents events;
     private final Simulation<?> loop;
-    private final Set<String> notes = new HashSet<>(); // that were printed
+
     private final AtomicReference<Object> facade = new AtomicReference<>();
 
     private LiveRun(ExperimentSettings experiment, Runner runner) {
@@ -71,6 +70,25 @@ public final class LiveRun implements AutoCloseable {
      * @param lineage has no forks, but may name its noise
      */
     public static LiveRun of(ExperimentSettings experiment, Lineage lineage, boolean forRounds) {
+        LiveRun run = unchecked(experiment, lineage, forRounds);
+        return run.checked(() -> {
+            run.loop.checkNamesOf(metric -> true);
+            if (run.loop.task() instanceof Segmentation masks) masks.requireLogits();
+        });
+    }
+
+    /** This new run after checks that a stored one is spared, so that it opens. It is closed if they refuse it. */
+    private LiveRun checked(Runnable checks) {
+        try {
+            checks.run();
+            return this;
+        } catch (IllegalArgumentException refused) {
+            close();
+            throw refused;
+        }
+    }
+
+    private static LiveRun unchecked(ExperimentSettings experiment, Lineage lineage, boolean forRounds) {
         try {
             Setup setup = experiment.setup();
             return new LiveRun(experiment, new Runner(setup, lineage, setup.initialModel(), forRounds));
@@ -86,7 +104,7 @@ public final class LiveRun implements AutoCloseable {
     public static LiveRun atLastFork(Origin.Part stored) {
         ExperimentSettings experiment = ExperimentSettings.of(stored.experiment());
         return stored.lineage().isEmpty()
-                ? of(experiment, Lineage.NONE, stored.rounds() > 0)
+                ? unchecked(experiment, Lineage.NONE, stored.rounds() > 0)
                 : new LiveRun(experiment, Runner.atLastFork(stored.experiment(), stored.lineage()));
     }
 
@@ -122,7 +140,10 @@ public final class LiveRun implements AutoCloseable {
         ExperimentSettings next = change.apply(experiment.withSetup(runner.setup.unsaved()));
         require(next != null, "fork(change) needs a change that gives an experiment, got null");
         ChoiceCheck.ofFork(runner.setup, loop, next);
-        return new LiveRun(next, runner.fork(next.setup(), this::recorded, notes, warnings));
+        Runner fork = runner.fork(next.setup(), this::recorded, notes, warnings);
+        List<Metric> added = new ArrayList<>(next.setup().observation().metric());
+        added.removeAll(runner.setup.observation().metric());
+        return new LiveRun(next, fork).checked(() -> fork.loop.checkNamesOf(added::contains));
     }
 
     public synchronized void save(Path path) {
@@ -178,7 +199,6 @@ public final class LiveRun implements AutoCloseable {
             IntConsumer warning = round -> {
                 if (first[0]) runner.warnOfOptions(false);
                 first[0] = false;
-                runner.noteAbsentTime();
                 events.afterRound();
                 afterRound.accept(round);
             };
@@ -195,8 +215,9 @@ public final class LiveRun implements AutoCloseable {
     /** Does the first round if that may refuse an option, so that a comparison does not end with this after long runs. */
     synchronized void checkOptions() {
         Setup setup = runner.setup;
-        boolean options =
-                setup.consensus() != null || !setup.training().trainWith().isEmpty();
+        boolean options = setup.consensus() != null
+                || !setup.observation().metric().isEmpty()
+                || !setup.training().trainWith().isEmpty();
         if (!options || loop.round() > 0 || setup.checkpointEvery() != null) return;
         try {
             loop.run(1, round -> {});
@@ -213,19 +234,6 @@ public final class LiveRun implements AutoCloseable {
         } finally {
             FAILED.compareAndSet(this, earlier);
         }
-    }
-
-    /** The current mean of a metric, after a note on its precision. */
-    public synchronized double value(String metric) {
-        double value = valueWithoutNote(metric);
-        String sample = TargetCost.of(metric)
-                .map(target -> TestSample.words(loop.latest().mean(TestSample.SIZE), target.metric()))
-                .orElse("");
-        String limits = Stream.concat(Stream.of(sample).filter(words -> !words.isEmpty()), runner.limits(metric))
-                .collect(Collectors.joining("; "));
-        if (!limits.isEmpty() && notes.add(metric + limits))
-            Notice.APPROXIMATE.print(metric + " is approximate: " + limits + ".");
-        return value;
     }
 
     /** The log to which it warns of its options. */
@@ -270,10 +278,12 @@ public final class LiveRun implements AutoCloseable {
         return FileContents.hidden(runner.lineage.isEmpty() ? experiment.toString() : toString(), experiment.setup());
     }
 
-    public synchronized double valueWithoutNote(String metric) {
+    /** The current mean of a metric over all clients, on the whole test set. */
+    public synchronized double value(String metric) {
         History all = runner.historyWith(metric);
         all.require(metric);
-        if (metric.equals(TestSample.SIZE)) return loop.latest().mean(metric);
+        if (runner.findsTargets && !Thread.currentThread().isInterrupted())
+            TargetSearch.requireExact(runner.setup, metric, runner.targets.interval(loop.history(), metric));
         Measurement full = new ExperimentMetrics(runner.setup).with(loop.latestFull(), metric);
         return (full.values().containsKey(metric) ? full : all.last()).mean(metric);
     }
@@ -281,8 +291,11 @@ public final class LiveRun implements AutoCloseable {
     /** The history for a chart: with metrics that are derived, such as {@code accuracy_min}, and a note on their precision. */
     public synchronized History historyWith(String... metrics) {
         History all = runner.historyWith(metrics);
-        return MissingSeeds.with(
-                all, Stream.of(metrics).flatMap(runner::limits).distinct().collect(Collectors.joining("; ")));
+        int interval = Stream.of(metrics)
+                .mapToInt(metric -> runner.targets.interval(loop.history(), metric))
+                .max()
+                .orElse(1);
+        return MissingSeeds.with(all, TargetCost.coarseness(interval));
     }
 
     public synchronized Origin.Part part(String name) {

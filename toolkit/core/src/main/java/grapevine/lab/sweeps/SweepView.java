@@ -14,6 +14,7 @@ import grapevine.core.measures.MetricTable;
 import grapevine.core.measures.TargetCost;
 import grapevine.lab.report.Checklist;
 import grapevine.lab.report.Goal;
+import grapevine.lab.running.TargetSearch;
 import grapevine.lab.setup.Arguments;
 import grapevine.lab.store.PublishedRuns;
 import java.nio.file.Path;
@@ -64,7 +65,7 @@ public final class SweepView {
     public SweepPlot plot(String x, String... y) {
         requireBegun();
         SweepPlot plot = charts().plot(x, Arguments.required("plot", y).length == 0 ? new String[] {headline()} : y);
-        Stream.of(y).forEach(this::warnOfTuning);
+
         Stream.concat(Stream.of(x), Stream.of(y)).forEach(column -> notePrivacy(pivot.cells(), column));
         return plot;
     }
@@ -88,8 +89,7 @@ public final class SweepView {
         if (cell.runs.isEmpty())
             throw new IllegalStateException(
                     "average(setting, algorithm) needs a run that succeeded, got none; failures() says why");
-        String warning = "The average of " + cell + " covers only " + cell.missingSeeds() + ".";
-        if (!cell.missingSeeds().isEmpty() && notes.add(warning)) Notice.MISSING_RUNS.print(warning);
+
         return cell.averageCurves(plan.kept().toArray(String[]::new));
     }
 
@@ -146,8 +146,7 @@ public final class SweepView {
                 .flatMap(cell -> cell.scores.curves.values().stream())
                 .map(History::last)
                 .anyMatch(TestSample::usedIn))
-            text +=
-                    "\n\nCurves with evaluateOn(examples) use a fixed sample of the test set; final scores use all of it.";
+            text += "\n\nCurves use a fixed sample of the test set or of the clients; final scores use all.";
         return trials.computed() == trials.done()
                 ? text
                 : text + "\n\n" + (trials.done() - trials.computed()) + " runs were read from "
@@ -212,20 +211,19 @@ public final class SweepView {
                 .collect(Collectors.joining("; "));
     }
 
-    /** A cell whose bare numbers are asked for, after a note on their precision. */
+    /** A cell whose bare numbers are asked for, after a note on what an epsilon leaves out. */
     public SeedRuns cell(String setting, String algorithm, String metric) {
         requireMeasured(metric);
         SeedRuns cell = cell(setting, algorithm);
-        String limits = limits(List.of(cell), metric);
-        if (!limits.isEmpty() && notes.add(metric + limits))
-            Notice.APPROXIMATE.print(metric + " is approximate: " + limits + ".");
+        if (!Thread.currentThread().isInterrupted())
+            TargetSearch.requireExact(cell.setup.get(), metric, cell.interval(metric));
         notePrivacy(List.of(cell), metric);
         return cell;
     }
 
     /** The title of a table that shows a metric. */
     private String title(String shown, String metric) {
-        warnOfTuning(metric);
+
         String limits = limits(pivot.cells(), metric);
         return shown
                 + (limits.isEmpty() ? "" : " (" + limits + ")")
@@ -240,14 +238,6 @@ public final class SweepView {
                 .max()
                 .orElse(1);
         return interval > 1 ? " (" + TargetCost.coarseness(interval) + ")" : "";
-    }
-
-    private void warnOfTuning(String metric) {
-        if (!MetricTable.isPersonal(metric) || tunedBy().stream().allMatch(MetricTable::isPersonal)) return;
-        String warning = "warning: " + metric + " scores personal models, but the sweep was tuned by "
-                + String.join(" or ", tunedBy()) + "; " + (Goal.of(metric).highest() ? "highest" : "lowest") + "(\""
-                + metric + "\") on the sweep tunes for them.";
-        if (notes.add(warning)) Notice.DOUBTFUL_TUNING.print(warning);
     }
 
     /** Whether the highest value is best, as the user has said or else by the table of metrics. */
@@ -275,7 +265,7 @@ public final class SweepView {
     public String latexTable(String metric, String label, DoubleFunction<String> format) {
         Arguments.required("latex", label);
         requireMeasured(metric);
-        warnOfTuning(metric);
+
         return tables().latex(metric, plan.described().goal(), format)
                 .text(plan.length(), plan.described().budgets() != null, plan.seeds().length, label, remarks(metric));
     }

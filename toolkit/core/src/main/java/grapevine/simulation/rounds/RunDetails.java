@@ -60,6 +60,11 @@ public abstract class RunDetails {
         return execution().time();
     }
 
+    /** What all clients together have sent. */
+    public final long bytes() {
+        return execution().traffic().bytes;
+    }
+
     /** Whether each client is available at the start of the last or the next round; in pairwise exchanges, now. */
     public final IntPredicate available(int round) {
         return execution().available(round);
@@ -98,16 +103,6 @@ public abstract class RunDetails {
     /** The names of those values of some metrics that have no number for each client. Call it during a measurement. */
     public final Set<String> notPerClient(List<Metric> metrics) {
         return MetricValues.notPerClient(metrics, execution());
-    }
-
-    /** A sentence, once, if a server has got few of the uploads that it asked for. Without the counts, it suits many runs. */
-    public final Optional<String> turnoutNote(boolean withCounts) {
-        return execution().turnout.note(withCounts);
-    }
-
-    /** A sentence if clients that do not take part have taken most of the time so far. */
-    public final Optional<String> absentTimeNote() {
-        return execution().absentTime.note();
     }
 
     /** Lets a function refuse a round, by what the algorithm has used, before the round takes effect. */
