@@ -49,6 +49,12 @@ class Case:
     def refuses(self, words: str) -> bool:
         return words in self.now["result"].get("refusal", "")
 
+    def is_reused_wrongly(self) -> bool:
+        """Whether a run with other numbers has the release's settings, and no corrected rule keeps a store from reusing it."""
+        resumed = self.now.get("resumed")
+        ran = resumed is not None and all("refusal" not in result for result in (resumed, self.now["result"]))
+        return ran and not self.now["corrected"]
+
     def said(self, words: str) -> bool:
         """Whether the release has warned with these words."""
         return any(words in line for line in self.before["warnings"])
@@ -116,6 +122,8 @@ REWORDED: dict[str, str] = {
 def verdict(case: Case) -> str:
     """The name of a correction, "equal" or UNEXPLAINED. A run that the release has saved has to go on alike."""
     if not case.changes_only():
+        if case.is_reused_wrongly():
+            return UNEXPLAINED
         return next((name for name, explains in CORRECTIONS.items() if explains(case)), UNEXPLAINED)
     return "equal" if "refusal" in case.now["result"] or _warnings(case.before) == _warnings(case.now) else UNEXPLAINED
 

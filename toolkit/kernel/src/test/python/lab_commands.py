@@ -481,15 +481,17 @@ class Commands(LabCase):
         repeat = """
             try { Results.from(Path.of("sweep.svg")); } catch (IllegalArgumentException e) { System.out.println(e.getMessage()); }
         """
-        resume = 'System.out.println(Run.resume(Path.of("lazy.run")).run(1));'
+        resume = """
+            try { System.out.println(Run.resume(Path.of("lazy.run")).run(1)); } catch (IllegalStateException e) { System.out.println(e.getMessage()); }
+        """
         script = repeat + cell + repeat + 'Run.from(Path.of("fork.svg"));' + resume + "SECRET = 1;" + repeat + resume
         script += cell.replace("mul(SECRET)", "div(SECRET)") + repeat + resume
         said = self.lab("exec", "-", typed=script)
         self.assertIn("Results.from(path) needs the code of Lazy, its algorithm, got none; run the cell", said)
         self.assertEqual(2, said.count("final numbers equal the picture's"), said)
         self.assertEqual(2, said.count("needs the code of Lazy that made the picture, got other code"), said)
-        self.assertEqual(3, said.count("new Lazy(0.1)) after 3 rounds"), said)
-        self.assertEqual(2, said.count("The code of Lazy, or a variable that it reads, has changed"), said)
+        self.assertEqual(1, said.count("new Lazy(0.1)) after 3 rounds"), said)
+        self.assertEqual(2, said.count("got other code of Lazy, or other values"), said)
 
     def test_exec_knows_the_records_of_a_cell_in_the_files_of_a_release(self):
         self.assert_knows_the_records_of("7711a0ec")
@@ -504,12 +506,11 @@ class Commands(LabCase):
     def test_exec_goes_on_with_the_named_messages_shift_and_loss_of_a_release(self):
         checkpoint = """
             withOwnCode.get("send-stale").checkpointEvery(3, "checkpoint.run").run(9).close();
-            System.out.println("revision " + grapevine.lab.formats.Corrections.REVISION + ".");
         """
-        for release, revision in ("0.6.0", 4), ("0.7.0", 5):
+        for release in "0.6.0", "0.7.0":
             with self.subTest(release):
                 said = self.assert_goes_on_with(release, "own-code", ["0.6.0"], "withOwnCode", checkpoint)
-                self.assertIn("goes on from round 6" if f"revision {revision}." in said else "of another version of Grapevine. It is kept", said)
+                self.assertIn("from before a correction of Grapevine. It is kept", said)
 
     @long
     def test_exec_goes_on_with_the_client_algorithms_of_a_release(self):

@@ -236,10 +236,6 @@ class ForkTest {
         refused(
                 "fork(change) needs the same seed, which has drawn the clients' data and first models" + anew,
                 () -> run.fork(e -> e.seed(1)));
-        refused(
-                "fork(change) needs a file of its own for checkpointEvery(rounds, path), got "
-                        + folder.resolve("own.run") + ", to which the first run saves",
-                () -> run.fork(e -> run.experiment()));
         run.fork(e -> e).run(3);
         assertEquals(1, Run.resume(folder.resolve("own.run")).rounds());
     }

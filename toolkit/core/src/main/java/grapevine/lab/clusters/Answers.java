@@ -119,7 +119,8 @@ public final class Answers {
             return true;
         }
         HeldFiles.move(file, outdated, StandardCopyOption.REPLACE_EXISTING);
-        if (said.add(objection.get().text())) Notice.COMPUTED_AGAIN.print(objection.get().note(folder));
+        if (said.add(objection.get().text()))
+            Notice.COMPUTED_AGAIN.print(objection.get().note(folder));
         return false;
     }
 

@@ -163,7 +163,8 @@ final class RunFile {
             corrections.addAll(List.of(RunResult.GSON.fromJson(json.get(CORRECTIONS), Subject.Change[].class)));
         Migrations.correctedRules(json, List.of(setup)).ifPresent(rules -> {
             corrections.add(new Subject.Change(saved.round(), Subject.Change.CORRECTED));
-            Notice.TODAYS_RULES.print(saved.file() + " goes on under today's rules. In its rounds so far, " + rules + ".");
+            Notice.TODAYS_RULES.print(
+                    saved.file() + " goes on under today's rules. In its rounds so far, " + rules + ".");
         });
         return Saved.readForks(json.get(RunIdentity.FORKS), json, setup, saved.round(), READER)
                 .withCorrections(List.copyOf(corrections));

@@ -21,7 +21,6 @@ import grapevine.lab.setup.ExperimentMetrics;
 import grapevine.lab.setup.FileContents;
 import grapevine.lab.setup.ForkText;
 import grapevine.lab.setup.Lineage;
-import grapevine.lab.setup.Saving;
 import grapevine.lab.warnings.WarningLog;
 import java.util.ArrayList;
 import java.util.Arrays;

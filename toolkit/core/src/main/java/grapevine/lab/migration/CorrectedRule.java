@@ -328,7 +328,10 @@ enum CorrectedRule {
                     && setup.timing().clocks() != null
                     && Durations.chosen(setup.timing(), setup.channel())),
     SAMPLED_TEST_TEXTS(
-            7, "", "a language model's final scores came from a sample of the test texts", RuleConcerns::samplesTestTexts),
+            7,
+            "",
+            "a language model's final scores came from a sample of the test texts",
+            RuleConcerns::samplesTestTexts),
     SAMPLED_CLIENTS(7, "", "final scores came from a sample of the clients", RuleConcerns::samplesClients),
     SEEDED_NOISE(
             7,

@@ -1,9 +1,7 @@
 package grapevine.lab.migration;
 
-import grapevine.algorithms.FedAvg;
-import grapevine.core.evaluation.TestSample;
-import grapevine.lab.setup.OwnTask;
 import grapevine.algorithms.Bristle;
+import grapevine.algorithms.FedAvg;
 import grapevine.algorithms.FedGela;
 import grapevine.algorithms.Kafal;
 import grapevine.base.Records;
@@ -11,6 +9,7 @@ import grapevine.base.Shares;
 import grapevine.channel.RandomK;
 import grapevine.channel.TopK;
 import grapevine.core.LocalParameters;
+import grapevine.core.evaluation.TestSample;
 import grapevine.data.HeldOut;
 import grapevine.graph.EasyClientsFirst;
 import grapevine.graph.SamplingProtocol;
@@ -20,6 +19,7 @@ import grapevine.lab.code.CodeHash;
 import grapevine.lab.setup.FromData;
 import grapevine.lab.setup.Given;
 import grapevine.lab.setup.OwnBlocks;
+import grapevine.lab.setup.OwnTask;
 import grapevine.lab.setup.Setup;
 import grapevine.schedules.Curriculum;
 import grapevine.simulation.cost.LinkSpeeds;
@@ -139,7 +139,9 @@ final class RuleConcerns {
 
     static boolean samplesTestTexts(Setup setup) {
         return setup.learning() instanceof FromData data
-                && data.encoder().filter(encoder -> encoder.curveExamples() < Integer.MAX_VALUE).isPresent();
+                && data.encoder()
+                        .filter(encoder -> encoder.curveExamples() < Integer.MAX_VALUE)
+                        .isPresent();
     }
 
     /** The clients of plain FedAvg all have one model, so their sample has the scores of all. */

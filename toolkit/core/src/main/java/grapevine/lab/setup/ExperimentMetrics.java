@@ -28,7 +28,8 @@ public final class ExperimentMetrics {
 
     /** The run with those of these metrics that it has or implies. Rounds before a fork had other settings. */
     public History with(History run, String... metrics) {
-        int since = run.subject().changes().stream().filter(Subject.Change::isFork)
+        int since = run.subject().changes().stream()
+                .filter(Subject.Change::isFork)
                 .mapToInt(Subject.Change::round)
                 .max()
                 .orElse(0);

@@ -6,10 +6,6 @@ import grapevine.base.files.StoredPaths;
 import grapevine.base.stored.Persistent;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
-import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * How often a run saves itself, and where.

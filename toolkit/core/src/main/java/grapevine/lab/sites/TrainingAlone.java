@@ -1,6 +1,5 @@
 package grapevine.lab.sites;
 
-import grapevine.core.Subject;
 import static grapevine.base.Records.require;
 
 import grapevine.SiteGains;
@@ -15,6 +14,7 @@ import grapevine.channel.Timing;
 import grapevine.charts.Live;
 import grapevine.core.Algorithm;
 import grapevine.core.GradientPrivacy;
+import grapevine.core.Subject;
 import grapevine.core.TrainingOption;
 import grapevine.graph.GraphSchedule;
 import grapevine.graph.Topology;
@@ -79,7 +79,9 @@ public final class TrainingAlone {
     private static Setup setup(LiveRun run) {
         Setup together = run.experiment.setup();
         int clients = together.topology().clients();
-        require(run.runner.lineage.changes().stream().noneMatch(Subject.Change::isFork), NEEDS + "one experiment for all rounds, got a fork" + REMEDY);
+        require(
+                run.runner.lineage.changes().stream().noneMatch(Subject.Change::isFork),
+                NEEDS + "one experiment for all rounds, got a fork" + REMEDY);
         require(clients > 1, NEEDS + "several clients, got 1; use a graph with a client for each site");
         require(together.timing().clocks() == null, NEEDS + "synchronous rounds, got asynchronous()" + REMEDY);
         return together.unsaved()

@@ -107,8 +107,8 @@ public final class SweepTrials {
             for (Cell cell : cells) {
                 cell.find(target);
                 if (System.nanoTime() - start > PATIENCE && notes.add(target))
-                    Notice.FINDING_TARGET.print("The runs are repeated up to their target, to find its round; keep(\"" + target
-                            + "\") on the sweep finds it while they run.");
+                    Notice.FINDING_TARGET.print("The runs are repeated up to their target, to find its round; keep(\""
+                            + target + "\") on the sweep finds it while they run.");
             }
         } finally {
             store.write();

@@ -46,10 +46,11 @@ public final class GeneratedRuns {
         })));
         outcome.put("warnings", warnings.stream().distinct().sorted().toList());
         outcome.put("traits", generated.traits());
-        if (saved)
-            StandardError.linesOf(() -> outcome.put(
-                    "resumed",
-                    result(() -> new GeneratedExperiment(seed).experiment().resume(file))));
+        if (!saved) return outcome;
+        List<String> notes = StandardError.linesOf(() -> outcome.put(
+                "resumed",
+                result(() -> new GeneratedExperiment(seed).experiment().resume(file))));
+        outcome.put("corrected", notes.stream().anyMatch(line -> line.contains("today's rules")));
         return outcome;
     }
 

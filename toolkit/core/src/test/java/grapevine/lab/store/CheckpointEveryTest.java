@@ -12,8 +12,10 @@ import ai.djl.ndarray.NDManager;
 import grapevine.Comparison;
 import grapevine.Experiment;
 import grapevine.Run;
+import grapevine.StoredResults;
 import grapevine.Sweep;
 import grapevine.Unchecked;
+import grapevine.algorithms.GossipSgd;
 import grapevine.algorithms.NonlinearGossip;
 import grapevine.channel.ExponentialTime;
 import grapevine.core.Algorithm;
@@ -23,6 +25,7 @@ import grapevine.data.Csv;
 import grapevine.data.Dataset;
 import grapevine.fixtures.ForgedRuns;
 import grapevine.fixtures.Refusals;
+import grapevine.fixtures.StandardError;
 import grapevine.fixtures.TestEngines;
 import grapevine.tasks.Agreement;
 import java.io.IOException;
@@ -235,23 +238,26 @@ class CheckpointEveryTest {
                 "checkpointEvery(rounds, path) needs a file, got the folder " + folder + "; Path.of(\"" + folder
                         + "\", \"run\") is a file in it",
                 () -> FOUR.checkpointEvery(1, folder));
-        Experiment one = FOUR.checkpointEvery(1, file),
-                same = FOUR.seed(1).checkpointEvery(9, folder.resolve("x/../run"));
-        refused(
-                "compare(experiments) needs a path of its own for each checkpointEvery(rounds, path), got "
-                        + folder.resolve("x/../run") + " twice",
-                () -> Experiment.compare(FOUR, one, same));
-        String several =
-                "run(rounds) needs a path of its own for each checkpointEvery(rounds, path), got " + file + " twice";
-        refused(
-                several,
-                () -> Sweep.of(one).algorithm("gossip", e -> e.gossipSgd()).run(1));
-        Sweep two = Sweep.of(one).algorithm("a", e -> e.gossipSgd()).seeds(0);
-        refused(several, () -> two.algorithm("b", e -> e.algorithm(new NonlinearGossip()))
-                .run(1));
-        refused(several, () -> two.rates(0.1, 0.2).run(1));
-        two.run(2);
-        assertEquals(2, rounds(file), "one run may");
+    }
+
+    @Test
+    void theRunsOfAComparisonAndOfASweepShareOnePath() {
+        Experiment one = FOUR.checkpointEvery(2, folder.resolve("shared.run"));
+        one.compare(new GossipSgd(), new NonlinearGossip()).run(4).close();
+        List<String> said = StandardError.warningsOf(
+                () -> one.compare(new GossipSgd(), new NonlinearGossip()).run(6).close());
+        assertEquals(
+                2,
+                said.stream()
+                        .filter(line -> line.contains("goes on from round 4"))
+                        .count(),
+                said.toString());
+        Sweep.of(one).seeds(1, 2, 3).run(4);
+        assertEquals(
+                5,
+                StoredResults.table(folder.resolve("shared.run"))
+                        .intColumn("result")
+                        .countUnique());
     }
 
     @Test
