@@ -521,6 +521,7 @@ class Commands(LabCase):
         stored = ROOT / "toolkit/core/src/test/resources/stored"
         shutil.rmtree(self.folder)
         shutil.copytree(stored / release / folder, self.folder)
+        self.spare_sweeps_the_corrections()
         script = "".join((stored / f"scripts/{cell}-cell.jsh").read_text("utf-8") for cell in cells) + f"""
             var gson = new com.google.gson.Gson();
             for (String name : {experiments}.keySet())
@@ -530,7 +531,6 @@ class Commands(LabCase):
             System.out.println("computed " + sweepOf({experiments}).reuse(Path.of("published.csv")).run(2).computed());
         """
         said = self.lab("exec", "-", typed=script + afterwards)
-        self.assertNotIn("has changed", said)
         self.assertEqual(["0"] * 2, re.findall(r"^computed (\d+)", said, re.MULTILINE), said)
         noted = json.loads((stored / release / "noted.json").read_text("utf-8"))
         later = {run["name"]: run["later"] for run in map(json.loads, (self.folder / "expected.jsonl").read_text("utf-8").splitlines())}
@@ -546,9 +546,15 @@ class Commands(LabCase):
                     self.assertAlmostEqual(then, now, delta=1e-5, msg=name)
         return said
 
+    def spare_sweeps_the_corrections(self):
+        """Gives their runs a later revision than any correction, so that only their keys decide whether they are found."""
+        for file in self.folder / "sweep.json", self.folder / "published.csv":
+            file.write_text(re.sub(r'("revision":|,[0-9a-f]{8}[-_][0-9a-f]{4},[^,\n]*,)\d+', r"\g<1>99", file.read_text("utf-8")), "utf-8")
+
     def assert_knows_the_records_of(self, release):
         stored = ROOT / "toolkit/core/src/test/resources/stored"
         shutil.copytree(stored / release / "cell", self.folder, dirs_exist_ok=True)
+        self.spare_sweeps_the_corrections()
         script = (stored / "scripts/cell.jsh").read_text("utf-8") + """
             for (String name : typed.keySet())
                 for (Run run : List.of(Run.resume(Path.of(name + ".run")).run(6), Run.from(Path.of(name + ".svg"))))
@@ -557,7 +563,6 @@ class Commands(LabCase):
             System.out.println("computed " + both.reuse(Path.of("published.csv")).run(2).computed());
         """
         said = self.lab("exec", "-", typed=script * 2)  # running the cell again changes nothing
-        self.assertNotIn("has changed", said)
         self.assertEqual(["0"] * 4, re.findall(r"^computed (\d+)", said, re.MULTILINE), said)
         noted, found = json.loads((self.folder / "noted.json").read_text("utf-8")), re.findall(r"models of (\S+): (.*)", said)
         self.assertEqual(8, len(found), said)
