@@ -176,7 +176,7 @@ public final class Experiment extends Facade<ExperimentSettings> {
      * @throws IllegalArgumentException if the number does not decide the graph, as for a torus or a graph from a file
      */
     public Experiment clients(int clients) {
-        return topology(GraphFamily.resized(topology(), clients));
+        return topology(GraphFamily.resized(setup().topology(), clients));
     }
 
     /**

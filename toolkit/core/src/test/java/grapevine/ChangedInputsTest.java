@@ -76,7 +76,7 @@ class ChangedInputsTest {
                 assertTrue(refusal(call).contains("needs the data with which"));
             Path picture = folder.resolve("coins.svg");
             resumed.chart().save(picture);
-            assertTrue(Refusals.refusal(() -> Run.from(picture)).contains("needs data with the checksum"));
+            assertTrue(Refusals.refusal(() -> Run.from(picture)).contains("needs a picture that can be made again"));
             Run fork = resumed.fork(e -> e).run(2).save(folder.resolve("fork.run"));
             assertEquals(
                     List.of(new Subject.Change(23, "other data")),
@@ -117,6 +117,44 @@ class ChangedInputsTest {
                 assertTrue(refusal(() -> run.run(2)).endsWith("run.fork(e -> e) goes on with this code"));
                 assertEquals(1, run.value("m"));
             }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void twoLambdasOfOneDeclarationHaveRunsOfTheirOwn() throws IOException {
+        String sweep = "Sweep.of(Experiment.ring(4).consensusOnly().metric(Metric.of(\"m\", now ->"
+                + " chosen.applyAsDouble(now.context().round())))).seeds(0).saveTo(" + Text.of(folder.resolve("s.json"))
+                + ").run(20)";
+        try (NotebookCells cells = new NotebookCells()) {
+            cells.run("DoubleUnaryOperator flat = t -> 1, late = t -> t < 15 ? 1 : 2; var chosen = flat;");
+            for (int computed : new int[] {1, 0})
+                assertEquals(computed, cells.value(Results.class, sweep).computed());
+            cells.run("chosen = late;");
+            assertEquals(1, cells.value(Results.class, sweep).computed());
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aLambdaInAMethodCountsWithoutThatMethodUnlessItCallsIt() throws IOException {
+        String method =
+                "var ring = Experiment.ring(4).consensusOnly(); int sweep(int rounds) { if (rounds < 0) return 1;"
+                        + " return Sweep.of(ring.metric(Metric.of(\"m\", now -> 5))).seeds(0).saveTo("
+                        + Text.of(folder.resolve("s.json")) + ").run(rounds).computed(); }";
+        String calling = method.replace("-> 5", "-> now.context().round() < 15 ? 0 : sweep(-1)");
+        try (NotebookCells cells = new NotebookCells()) {
+            List<Integer> computed = new ArrayList<>();
+            for (String one : List.of(
+                    method,
+                    method,
+                    method.replace("return 1", "return 2"),
+                    calling,
+                    calling.replace("return 1", "return 2"))) {
+                cells.run(one);
+                computed.add(cells.value(Integer.class, "sweep(20)"));
+            }
+            assertEquals(List.of(1, 0, 0, 1, 1), computed);
         }
     }
 

@@ -201,20 +201,23 @@ class CheckpointRerunTest {
     }
 
     @Test
-    void damagedAndForeignFilesAreKeptAndNeverDeleted() throws IOException {
+    void damagedFilesAreKeptAndAForeignOneIsRefused() throws IOException {
         saving(RING).run(10);
         byte[] whole = Files.readAllBytes(file()), flipped = whole.clone();
         flipped[100] ^= 1;
         byte[] newer = Files.readAllBytes(ForgedRuns.replaced(file(), "\"grapevineRun\":6", "\"grapevineRun\":99"));
         byte[] misfit = Files.readAllBytes(
                 ForgedRuns.models(file(), "{'descr': '<f8', 'fortran_order': False, 'shape': (5, 1), }", new byte[40]));
-        List<byte[]> contents = List.of(new byte[] {1}, Arrays.copyOf(whole, 500), flipped, newer, misfit);
+        List<byte[]> contents = List.of(Arrays.copyOf(whole, 500), flipped, newer, misfit);
         for (int k = 0; k < contents.size(); k++) {
             Files.write(file(), contents.get(k));
             assertSays(
                     "It is kept as " + kept((k + 1) + "-unknown"),
                     () -> assertGoesOn(0, RING.run(20), saving(RING).run(20)));
         }
+        Files.writeString(file(), "my thesis");
+        assertThrows(IllegalArgumentException.class, () -> saving(RING).run(10));
+        assertEquals("my thesis", Files.readString(file()));
         for (int k = 0; k < contents.size(); k++)
             assertArrayEquals(contents.get(k), Files.readAllBytes(kept((k + 1) + "-unknown")));
     }

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.channel.ConstantTime;
 import grapevine.core.Metric;
-import grapevine.fixtures.StandardError;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -67,15 +65,11 @@ class ColumnNamesTest {
 
     @Test
     void algorithmsNamedLikeTheColumnsOfASweepKeepTheirOwn() {
-        List<Sweep> typed = new ArrayList<>();
-        assertEquals(
-                2,
-                StandardError.linesOf(() -> typed.add(sweep(RING)
-                                .setting("SOURCE", e -> e)
-                                .algorithm("Source", e -> e)
-                                .algorithm("Setting", e -> e)))
-                        .size());
-        Results results = typed.get(0).run(1);
+        Results results = sweep(RING)
+                .setting("SOURCE", e -> e)
+                .algorithm("Source", e -> e)
+                .algorithm("Setting", e -> e)
+                .run(1);
         assertEquals(
                 List.of("setting", "plain", "Source", "Setting (2)"),
                 results.table().columnNames());
@@ -91,7 +85,6 @@ class ColumnNamesTest {
     void aBudgetNamedLikeAColumnOfThePilotKeepsItsOwn() {
         Contender one = Contender.of("one", "1", (value, seed, heldOut) -> new Contender.Outcome(1, MARK));
         Claim claim = Claim.that("it holds").system(one).rival(one).control(one).floor(one);
-        assertEquals(1, StandardError.linesOf(() -> claim.budget("chosen")).size());
         assertEquals(
                 MARK, claim.budget("chosen").pilot().doubleColumn("chosen (2)").getDouble(0));
     }

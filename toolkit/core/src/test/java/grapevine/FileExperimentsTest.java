@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.data.Digits;
@@ -17,10 +18,7 @@ import grapevine.data.Target;
 import grapevine.graph.Topology;
 import grapevine.lab.code.Text;
 import grapevine.lab.store.Parcel;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Supplier;
@@ -52,18 +50,6 @@ class FileExperimentsTest {
         return results;
     }
 
-    private static String warningsOnResuming(Path saved) {
-        PrintStream usual = System.err;
-        ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        System.setErr(new PrintStream(printed, true, StandardCharsets.UTF_8));
-        try {
-            Run.resume(saved).close();
-        } finally {
-            System.setErr(usual);
-        }
-        return printed.toString(StandardCharsets.UTF_8);
-    }
-
     private void check(Supplier<Experiment> typed, String printed, IORunnable change) throws IOException {
         Experiment experiment = typed.get();
         assertTrue(experiment.toString().contains(printed), experiment.toString());
@@ -83,13 +69,15 @@ class FileExperimentsTest {
         assertFalse(stored.isEmpty());
         sweep(typed.get());
         assertEquals(stored, Files.readString(folder.resolve("sweep.json")));
-        assertFalse(warningsOnResuming(saved).contains("changed"));
+        Run.resume(saved).run(1).close();
         change.run();
         assertNotEquals(loss, sweep(typed.get()).mean("", "sgd", "loss"));
         String message = typed.get().equals(experiment)
-                ? warningsOnResuming(saved)
+                ? assertThrows(IllegalStateException.class, () -> Run.resume(saved)
+                                .run(1))
+                        .getMessage()
                 : refusal(() -> typed.get().resume(saved));
-        assertTrue(message.contains("The data have changed") || message.contains("has changed"), message);
+        assertTrue(message.contains("got other data") || message.contains("has changed"), message);
     }
 
     @Test

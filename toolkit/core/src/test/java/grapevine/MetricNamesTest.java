@@ -120,4 +120,23 @@ class MetricNamesTest {
         assertEquals(0, both.run(2).table().numberColumn("attackSuccess").countMissing());
         assertFalse(RING.run(0).history().metrics().contains("attackSuccess"));
     }
+
+    @Test
+    void aSweepKeepsAttackSuccessWhereAFactorEndsTheAttack(@TempDir Path folder) {
+        Experiment attacked =
+                Experiment.ring(4).data(new Digits(100, 40, 0)).model("softmax").attack(1, new Backdoor(0));
+        Results results = Sweep.of(attacked)
+                .setting("on", e -> e)
+                .setting("off", e -> e.withoutAttack())
+                .algorithm("sgd", e -> e)
+                .seeds(0)
+                .run(2);
+        try (Comparison both =
+                Experiment.compare(attacked, attacked.withoutAttack()).run(2)) {
+            double honest = List.copyOf(both.runs().values()).getLast().value("attackSuccess");
+            assertEquals(honest, results.mean("off", "sgd", "attackSuccess"), 1e-12);
+            results.chart().save(folder.resolve("sweep.svg"));
+            assertEquals(honest, Results.from(folder.resolve("sweep.svg")).mean("off", "sgd", "attackSuccess"), 1e-12);
+        }
+    }
 }

@@ -10,6 +10,7 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import grapevine.algorithms.GossipLangevin;
 import grapevine.algorithms.LocalOnly;
+import grapevine.attacks.AttackSuccess;
 import grapevine.attacks.Backdoor;
 import grapevine.core.Metric;
 import grapevine.core.Task;
@@ -77,6 +78,7 @@ class MetricTableLawTest {
                         .klAdam()
                         .draws(0, 1, 2)
                         .metric(new ClassificationScores())
+                        .metric(new AttackSuccess(new Backdoor(0)))
                         .metric(new AdjustedRandIndex())
                         .metric(new DrawsPredictive())
                         .metric(new GradientAlignment())

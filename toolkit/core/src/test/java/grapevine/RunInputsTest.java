@@ -3,7 +3,6 @@ package grapevine;
 import static grapevine.fixtures.StoredFiles.notes;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -46,7 +45,6 @@ import org.junit.jupiter.api.io.TempDir;
  * old reader. Its file has today's revision, so that opening it tries no old reader.
  */
 class RunInputsTest {
-    private static final String CHANGED = "The data have changed", KEPT = "keep the test rows and the encoding";
 
     @TempDir
     private Path folder;
@@ -84,19 +82,11 @@ class RunInputsTest {
         return file;
     }
 
-    private static Run resume(Path file, String expected, String unexpected) {
-        List<Run> run = new ArrayList<>();
-        String told = notes(() -> run.add(Run.resume(file)));
-        assertTrue(told.contains(expected), told);
-        assertFalse(told.contains(unexpected), told);
-        return run.get(0);
-    }
-
     private void assertSurvivesCorrection(Source before, Source today) {
         assertNotEquals(today.load().checksum(), before.load().checksum(), "the correction has no effect");
         Path file = saved(before);
-        try (Run resumed = resume(file, KEPT, CHANGED).run(1).save(file);
-                Run twice = resume(file, KEPT, CHANGED).run(1);
+        try (Run resumed = Run.resume(file).run(1).save(file);
+                Run twice = Run.resume(file).run(1);
                 Run typed = on(today).resume(file).run(1);
                 Run uninterrupted = on(before).run(4)) {
             assertEquals(before.load().checksum(), data(resumed).checksum());
@@ -178,7 +168,7 @@ class RunInputsTest {
     void aRunKeepsItsTestRowsIfCellsAreReadDifferently() throws IOException {
         Csv csv = OldReaders.equalRowsTogether(new Csv(coarse("t.csv", 0), "label").fillMissing(true));
         Path file = ForgedRuns.replaced(saved(csv), '"' + csv.load().checksum() + '"', "\"other\"");
-        try (Run run = resume(file, KEPT, CHANGED)) {
+        try (Run run = Run.resume(file).run(1)) {
             assertArrayEquals(csv.load().test().features(), data(run).test().features());
         }
     }
@@ -189,7 +179,7 @@ class RunInputsTest {
         Csv csv = new Csv(write("t.csv", "x,fold,label", 100, row), "label").splitBy("fold");
         Path file = saved(csv);
         write("t.csv", "x,fold,label", 130, row);
-        try (Run run = resume(file, CHANGED, KEPT)) {
+        try (Run run = Run.resume(file).fork(e -> e)) {
             assertEquals(on(csv), run.experiment());
             assertEquals(25, data(run).test().size());
         }
@@ -205,9 +195,12 @@ class RunInputsTest {
                 .save(file)
                 .close();
         write("t.csv", "x,label", 200, row);
-        assertTrue(assertThrows(IllegalArgumentException.class, () -> Run.resume(file))
-                .getMessage()
-                .startsWith("resume(path) needs the data with which a private run was saved"));
+        try (Run run = Run.resume(file)) {
+            assertTrue(run.value("epsilon") > 0);
+            assertTrue(assertThrows(IllegalStateException.class, () -> run.fork(e -> e))
+                    .getMessage()
+                    .contains("since its epsilon depends on them"));
+        }
     }
 
     @Test

@@ -10,6 +10,7 @@ import grapevine.algorithms.AdomPlus;
 import grapevine.algorithms.GossipSgd;
 import grapevine.algorithms.LocalOnly;
 import grapevine.algorithms.Monna;
+import grapevine.attacks.SignFlip;
 import grapevine.core.Algorithm;
 import grapevine.core.ClientAlgorithm;
 import grapevine.core.Federation;
@@ -18,6 +19,7 @@ import grapevine.data.Digits;
 import grapevine.graph.UniformWeights;
 import grapevine.schedules.CosineDecay;
 import grapevine.tasks.Quadratic;
+import grapevine.training.Momentum;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -71,6 +73,15 @@ class UnusedChoicesTest {
         refused(
                 "learningRate(0.5) needs clients that learn, got consensusOnly()" + ONE,
                 () -> RING.consensusOnly().learningRate(0.5).run(0));
+        refused(
+                "Momentum needs clients that learn, got consensusOnly()" + ONE,
+                () -> RING.consensusOnly().trainWith(new Momentum(0.9)).run(0));
+        refused(
+                "untilRound(round) needs to lie after the fork at round 5, got 3; rounds count from the start of the first run",
+                () -> RING.run(5).fork(e -> e.attack(1, new SignFlip().untilRound(3))));
+        assertEquals(
+                Experiment.ring(6).centralized(),
+                Experiment.ring(4).centralized().clients(6));
         refused(
                 "publicStart() needs the weights of startFrom(weights), got a random start" + ONE,
                 () -> SMALL.publicStart().run(0));

@@ -40,7 +40,6 @@ class WallTimeTest {
             Map.entry("LiveTest", 3),
             Map.entry("ProgressLineTest", 3),
             Map.entry("Relay", 3),
-            Map.entry("SharedRowsTest", 2),
             Map.entry("VerificationTest", 2),
             // They assert that some time has passed.
             Map.entry("MagicsTest", 2),

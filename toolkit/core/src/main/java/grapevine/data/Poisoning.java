@@ -10,4 +10,10 @@ public interface Poisoning extends PoisonsData {
 
     /** Test examples with the labels that the attackers want. Their success is a model's accuracy on these. */
     Samples wanted(Dataset data);
+
+    /** A task that can score its models on the answers which an attack wants. */
+    interface Scorer {
+        /** Lets {@code attackSuccess} be that of this attack, whichever the run has. */
+        void measureOnly(Poisoning attack);
+    }
 }

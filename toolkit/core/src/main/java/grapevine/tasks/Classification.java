@@ -29,8 +29,9 @@ import java.util.stream.IntStream;
  * <p>F_i is the mean softmax cross-entropy over client i's examples. All clients start at the same random model.
  * Scores: {@code accuracy} in [0, 1] and {@code loss}, both on the test examples.
  */
-public final class Classification extends ScoredTask implements Classifier, TimedPoisoning {
+public final class Classification extends ScoredTask implements Classifier, TimedPoisoning, Poisoning.Scorer {
     private Samples wanted; // the test examples as attackers want them answered; null: none
+    private Poisoning goal; // whose attackers these are
     private Dataset poisoned; // null: the examples are the same in all rounds
     private boolean attacking;
 
@@ -66,8 +67,14 @@ public final class Classification extends ScoredTask implements Classifier, Time
 
     /** Adds the score {@code attackSuccess}, unless it has it: how often models give the answer that these attackers want. */
     public void measureSuccessOf(Poisoning attack) {
-        if (wanted == null)
+        if (wanted == null) measureOnly(attack);
+    }
+
+    @Override
+    public void measureOnly(Poisoning attack) {
+        if (!attack.equals(goal))
             wanted = data.with(data.train(), attack.wanted(data)).test();
+        goal = attack;
     }
 
     @Override

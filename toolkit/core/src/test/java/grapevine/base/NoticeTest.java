@@ -25,7 +25,12 @@ class NoticeTest {
     @Test
     void eachMessageHasAReason() throws IOException {
         String source = Files.readString(Path.of("src/main/java/grapevine/base/Notice.java"));
-        for (Notice notice : Notice.values()) assertTrue(source.contains(". */\n    " + notice + "("), notice.name());
+        for (Notice notice : Notice.values())
+            assertTrue(
+                    Pattern.compile("\\.\\s+\\*/\n    " + notice + "\\(")
+                            .matcher(source)
+                            .find(),
+                    notice.name());
     }
 
     @Test

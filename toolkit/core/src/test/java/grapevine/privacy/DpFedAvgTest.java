@@ -170,7 +170,8 @@ class DpFedAvgTest {
         assertEquals(
                 List.of(
                         file
-                                + " goes on under today's rules. In its rounds so far, compression could build on models that only one end had.",
+                                + " goes on under today's rules. In its rounds so far, epsilon was the mean of the clients, and did not count all that a run had revealed;"
+                                + " compression could build on models that only one end had.",
                         "The epsilon of this run may be too small, and only a fork can go on: " + errorFeedback("TopK")
                                 + "."),
                 linesOf(() -> saved[0] = Run.resume(file)));

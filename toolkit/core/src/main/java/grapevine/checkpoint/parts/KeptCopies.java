@@ -16,7 +16,7 @@ public record KeptCopies(Path file) {
     private static final String UNKNOWN = "-unknown";
     private static final Pattern NAME = Pattern.compile("\\d{1,18}(-round-\\d+\\.run|" + UNKNOWN + ")");
 
-    private Path folder() {
+    public Path folder() {
         return file.resolveSibling(file.getFileName() + ".kept");
     }
 

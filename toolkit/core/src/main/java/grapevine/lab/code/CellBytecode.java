@@ -71,7 +71,7 @@ public final class CellBytecode {
      */
     public static Optional<CodeSummary> read(Class<?> type, CellCode cells, Remapper names) {
         try {
-            if (type.isHidden()) cells.addAround(type);
+            if (type.isHidden()) cells.addAround(type, false);
             else cells.add(type);
         } catch (IllegalArgumentException kernelHidesItsCode) {
             return Optional.empty();

@@ -14,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
@@ -28,6 +29,7 @@ import org.objectweb.asm.commons.Remapper;
  */
 public final class CellCode {
     static final String COMPUTES = "do_it$"; // in the names of the methods that compute a variable
+    static final String LAMBDA = "lambda$"; // begins the name of a method that holds the body of a lambda
     private static final String COMPUTES_VAR = "do_it$Aux"; // the same for one that is declared with var
 
     private final List<String> omitted;
@@ -73,24 +75,26 @@ public final class CellCode {
 
     /** Adds a class and those that it refers to, unless they come from a jar or folder, which all machines have. */
     public void add(Class<?> type) {
-        add(type, false);
+        add(type, name -> name.contains(COMPUTES));
     }
 
     /**
      * Adds the class in which a lambda was written. Its whole statement counts, but only what its lambdas refer to is
      * added, and not the variable that it declares.
+     *
+     * @param onlyLambdas whether the rest of a method around it is left out too
      */
-    void addAround(Class<?> lambda) {
+    void addAround(Class<?> lambda, boolean onlyLambdas) {
         Class<?> host = lambda.getNestHost();
-        add(host, true);
+        add(host, name -> onlyLambdas ? !name.startsWith(LAMBDA) : omitted.contains(name));
         variables.removeIf(field -> field.getDeclaringClass() == host);
         classes.put(host.getName(), bytes(host));
     }
 
-    private void add(Class<?> type, boolean withLambdas) {
+    private void add(Class<?> type, Predicate<String> leftOut) {
         if (!typed(type) || classes.containsKey(type.getName())) return;
         Set<String> types = new LinkedHashSet<>();
-        classes.put(type.getName(), compiled(type, types, withLambdas));
+        classes.put(type.getName(), compiled(type, types, leftOut));
         for (String name : types) {
             Class<?> used = load(name.replace('/', '.'), type.getClassLoader());
             if (!typed(used) && used.getClassLoader() == type.getClassLoader()) fromAddedJars.add(used);
@@ -121,7 +125,7 @@ public final class CellCode {
      *
      * @param types receives the names of the classes that it refers to
      */
-    private byte[] compiled(Class<?> type, Set<String> types, boolean withLambdas) {
+    private byte[] compiled(Class<?> type, Set<String> types, Predicate<String> leftOut) {
         Remapper names = new Remapper(Opcodes.ASM9) {
             @Override
             public String map(String name) {
@@ -147,8 +151,7 @@ public final class CellCode {
         ClassVisitor rest = new ClassVisitor(Opcodes.ASM9, new ClassRemapper(writer, names)) {
             @Override
             public MethodVisitor visitMethod(int access, String name, String type, String generic, String[] thrown) {
-                boolean computes = withLambdas ? omitted.contains(name) : name.contains(COMPUTES);
-                return computes ? null : super.visitMethod(access, name, type, generic, thrown);
+                return leftOut.test(name) ? null : super.visitMethod(access, name, type, generic, thrown);
             }
         };
         new ClassReader(bytes(type)).accept(rest, 0);

@@ -5,6 +5,7 @@ import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -45,6 +46,7 @@ final class CellSource {
 
     private final CellCode compiled = new CellCode(true);
     private final Map<Class<?>, SortedSet<String>> wrappers = new HashMap<>(); // the hashes of their snippets
+    private final Set<Class<?>> whole = new HashSet<>(); // the wrappers of which more than their lambdas count
     private final SortedSet<String> parts = new TreeSet<>();
     private final Set<Field> fields = new LinkedHashSet<>();
 
@@ -61,11 +63,13 @@ final class CellSource {
 
     private Optional<CodeSummary> summary(Class<?> type, boolean wholeStatement) {
         // Only its statement tells a lambda from another of the same interface.
-        boolean alone = type.isHidden() && LambdaSites.of(type).targets().size() == 1;
+        boolean alone = type.isHidden()
+                && LambdaSites.of(type).writtenIn().equals(type.getNestHost())
+                && LambdaSites.of(type).targets().size() == 1;
         add(type.getNestHost(), alone && !wholeStatement);
         for (Class<?> implemented : type.getInterfaces()) // a lambda does not name it
         if (CellBytecode.isFromCell(implemented)) add(implemented.getNestHost());
-        if (type.isHidden()) compiled.addAround(type);
+        if (type.isHidden()) compiled.addAround(type, !whole.contains(type.getNestHost()));
         else compiled.add(type);
         wrappers.keySet().forEach(compiled::add);
         for (Class<?> added : compiled.fromAddedJars) {
@@ -113,16 +117,23 @@ final class CellSource {
 
     @SuppressWarnings("ReferenceEquality")
     private void add(Class<?> wrapper, boolean onlyFunctions) {
-        if (wrappers.putIfAbsent(wrapper, new TreeSet<>()) != null) return;
+        if (!onlyFunctions && !whole.add(wrapper)) return;
+        wrappers.putIfAbsent(wrapper, new TreeSet<>());
         CellTypes.Source source = CellTypes.source(wrapper);
         Function<String, Snippet> parsed = code -> SNIPPETS.get(wrapper)
                 .computeIfAbsent(List.of(code, source.wrapped()), any -> SourceTokens.of(code)
                         .map(tokens -> Snippet.of(tokens, source.wrapped(), wrapper.getClassLoader())))
                 .orElseThrow(IllegalArgumentException::new);
-        Stream<Snippet> snippets = source.snippets().stream().map(parsed);
+        List<Snippet> snippets = source.snippets().stream().map(parsed).toList();
+        if (snippets.stream().anyMatch(snippet -> snippet.tokens().several()))
+            Stream.of(wrapper.getDeclaredFields())
+                    .filter(variable -> !variable.isSynthetic())
+                    .forEach(variable -> wrappers.get(wrapper).add(variable.getName()));
         if (onlyFunctions)
-            snippets = snippets.flatMap(whole -> whole.functions().stream().map(parsed));
-        for (Snippet snippet : snippets.toList()) {
+            snippets = snippets.stream()
+                    .flatMap(all -> all.tokens().functions().stream().map(parsed))
+                    .toList();
+        for (Snippet snippet : snippets) {
             wrappers.get(wrapper).add(snippet.hash());
             parts.add(snippet.hash());
             for (Class<?> named : snippet.classes())
@@ -130,22 +141,25 @@ final class CellSource {
                 else if (named.getClassLoader() == wrapper.getClassLoader()) compiled.fromAddedJars.add(named);
         }
         // Some versions of JShell give all methods of a name one wrapper, so these count together.
-        source.overloads().forEach(other -> add(CellCode.load(other, wrapper.getClassLoader())));
+        if (!onlyFunctions) source.overloads().forEach(other -> add(CellCode.load(other, wrapper.getClassLoader())));
         for (Class<?> member : wrapper.getNestMembers()) {
             if (member != wrapper)
                 Stream.of(member.getDeclaredFields())
                         .filter(field -> Modifier.isStatic(field.getModifiers()) && !field.isSynthetic())
                         .forEach(fields::add);
-            instructions(member).forEach(instruction -> follow(instruction, wrapper.getClassLoader()));
+            instructions(member, onlyFunctions && member == wrapper)
+                    .forEach(instruction -> follow(instruction, wrapper.getClassLoader()));
         }
     }
 
     /** Without what has computed a variable, which may refer to anything. */
-    private static Stream<AbstractInsnNode> instructions(Class<?> type) {
+    private static Stream<AbstractInsnNode> instructions(Class<?> type, boolean onlyLambdas) {
         ClassNode code = new ClassNode();
         new ClassReader(CellCode.bytes(type)).accept(code, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
         return code.methods.stream()
-                .filter(method -> !method.name.startsWith(CellCode.COMPUTES))
+                .filter(method -> onlyLambdas
+                        ? method.name.startsWith(CellCode.LAMBDA)
+                        : !method.name.startsWith(CellCode.COMPUTES))
                 .flatMap(method -> Arrays.stream(method.instructions.toArray()));
     }
 
@@ -180,7 +194,7 @@ final class CellSource {
     private static boolean isRead(Field field) {
         String owner = field.getDeclaringClass().getName().replace('.', '/');
         return Stream.of(field.getDeclaringClass().getNestMembers())
-                .flatMap(CellSource::instructions)
+                .flatMap(member -> instructions(member, false))
                 .anyMatch(instruction -> instruction instanceof FieldInsnNode use
                         && use.getOpcode() == Opcodes.GETFIELD
                         && use.owner.equals(owner)

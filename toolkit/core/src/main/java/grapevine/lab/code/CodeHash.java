@@ -49,8 +49,8 @@ import org.apache.commons.codec.digest.DigestUtils;
  * whole is never guessed.
  *
  * <p>The hash covers the source of records and lambdas, of the notebook's methods and classes that they use, what their
- * names import, and the added jars that they use. A lambda counts with the other lambdas of its statement, and with the
- * whole statement if one of them has the same interface. An anonymous class counts with its statement, and a method with
+ * names import, and the added jars that they use. A lambda counts with the other lambdas of its statement or method,
+ * and with all of that if one of them has the same interface. An anonymous class counts with its statement, and a method with
  * all others of its name. Names of files that a {@code StringBuilder} or calls such as {@code replace} make
  * are not seen.
  *

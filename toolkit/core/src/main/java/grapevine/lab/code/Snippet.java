@@ -17,9 +17,8 @@ import org.apache.commons.codec.digest.DigestUtils;
  *
  * @param hash that of its tokens, and of what they import
  * @param classes those that it names, or whose static members it imports
- * @param functions see {@link SourceTokens}
  */
-record Snippet(String hash, Set<Class<?>> classes, List<String> functions) {
+record Snippet(String hash, Set<Class<?>> classes, SourceTokens tokens) {
     private static final Pattern IMPORT = Pattern.compile("import (static )?([^;]+) \\. (\\S+) ;");
 
     private record Import(boolean isStatic, String owner, String name) {
@@ -59,7 +58,7 @@ record Snippet(String hash, Set<Class<?>> classes, List<String> functions) {
                         if (!CellBytecode.isFromCell(found)) meanings.add(name + " " + found.getName());
                     });
         }
-        return new Snippet(DigestUtils.sha256Hex(tokens.text() + meanings), classes, tokens.functions());
+        return new Snippet(DigestUtils.sha256Hex(tokens.text() + meanings), classes, tokens);
     }
 
     /** Whether a library's class has a static member of this name. */

@@ -49,9 +49,11 @@ import javax.tools.ToolProvider;
  *
  * @param freeNames the names that it uses and does not declare, such as {@code Math} and {@code java.util.List}
  * @param variableNames the names that it uses for variables of its own, and so perhaps for classes too
- * @param functions the code of its outermost lambdas, method references, methods and classes
+ * @param functions the code of its outermost lambdas, method references and classes
+ * @param several whether it declares several variables, of which JShell makes a snippet each
  */
-record SourceTokens(String text, Set<String> freeNames, Set<String> variableNames, List<String> functions) {
+record SourceTokens(
+        String text, Set<String> freeNames, Set<String> variableNames, List<String> functions, boolean several) {
     private static final Pattern ESCAPE = Pattern.compile("\\\\\\\\|\\\\u+(\\p{XDigit}{4})");
     private static final Pattern TOKEN = Pattern.compile(
             "(?<comment>//[^\\n\\r]*|/\\*.*?\\*/)|\"\"\"[ \\t\\f]*\\R(?<block>(?:[^\"\\\\]++|\\\\.|\"(?!\"\"))*+)\"\"\""
@@ -122,7 +124,7 @@ record SourceTokens(String text, Set<String> freeNames, Set<String> variableName
         private final String code;
         private final int offset;
         private final List<String> functions = new ArrayList<>();
-        private int functionsEnd;
+        private int functionsEnd, declarators;
         private final NavigableMap<Integer, String> tokens;
         private final List<Declared> declared = new ArrayList<>();
         private final Map<Integer, Tree> uses = new TreeMap<>(); // the class around each
@@ -139,7 +141,6 @@ record SourceTokens(String text, Set<String> freeNames, Set<String> variableName
         public Void scan(Tree tree, Void unused) {
             boolean function = tree instanceof LambdaExpressionTree
                     || tree instanceof MemberReferenceTree
-                    || tree instanceof MethodTree
                     || tree instanceof ClassTree
                     || (tree instanceof NewClassTree made && made.getClassBody() != null);
             if (function && start(tree) >= functionsEnd) {
@@ -176,6 +177,7 @@ record SourceTokens(String text, Set<String> freeNames, Set<String> variableName
             if (parent instanceof CaseTree) scope = around.getParentPath().getLeaf();
             if (parent instanceof TryTree attempt) scope = attempt.getBlock();
             String name = variable.getName().toString();
+            if (start(variable) == tokens.firstKey()) declarators++;
             int last = variable.getInitializer() == null ? end(variable) : start(variable.getInitializer());
             int token = tokens.headMap(last, false).descendingMap().entrySet().stream()
                     .filter(each -> each.getValue().equals(name))
@@ -214,7 +216,8 @@ record SourceTokens(String text, Set<String> freeNames, Set<String> variableName
                     text.add("#" + locals.indexOf(meant.token()) + (certain ? "" : "#" + word));
                 }
             }
-            return new SourceTokens(String.join(" ", text).replaceFirst(" ;$", ""), free, variables, functions);
+            return new SourceTokens(
+                    String.join(" ", text).replaceFirst(" ;$", ""), free, variables, functions, declarators > 1);
         }
 
         /** The innermost one for the name at a position; null if there is none. */

@@ -8,6 +8,7 @@ import grapevine.channel.Timing;
 import grapevine.channel.TopK;
 import grapevine.core.ClientAlgorithm;
 import grapevine.core.Compression;
+import grapevine.core.LocalOptimizer;
 import grapevine.core.LocalParameters;
 import grapevine.core.LocalWork;
 import grapevine.core.Schedule;
@@ -220,6 +221,10 @@ final class ChoiceUses {
                 ? training.trainWith()
                 : TrainingSettings.needingGradients(training.trainWith(), true);
         if (onGradients.isEmpty()) onGradients = TrainingSettings.needingGradients(training.trainWith(), false);
+        for (TrainingOption option : training.trainWith())
+            if (option instanceof LocalOptimizer
+                    || (option instanceof LocalWork && setup.timing().compute() == null))
+                needsLearning(Text.name(option.getClass()));
         for (TrainingOption option : training.trainWith())
             if (option instanceof LocalWork) needsSteps(Text.name(option.getClass()));
             else if (onGradients.contains(option) && !(option instanceof LocalParameters))

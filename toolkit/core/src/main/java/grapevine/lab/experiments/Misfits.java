@@ -4,6 +4,7 @@ import static grapevine.base.Records.require;
 
 import grapevine.channel.Availability;
 import grapevine.core.Algorithm;
+import grapevine.core.ScheduledAttack;
 import grapevine.core.Task;
 import grapevine.core.traits.Overrides;
 import grapevine.graph.Participants;
@@ -51,6 +52,10 @@ public final class Misfits {
             require(
                     crash.round() >= now || before.availability().crash().contains(crash),
                     "crash(round, clients)" + needs + crash.round() + counted);
+        if (after.attack() != null && !after.attack().equals(before.attack()) && !pairs) {
+            int end = ScheduledAttack.of(after.attack().attack()).until();
+            require(end > now, "untilRound(round)" + needs + end + counted);
+        }
         for (Availability.Split split : after.availability().split())
             require(
                     split.to() > now || before.availability().split().contains(split),

@@ -30,6 +30,7 @@ import grapevine.lab.setup.Arguments;
 import grapevine.lab.setup.DataFiles;
 import grapevine.lab.setup.ExperimentText;
 import grapevine.lab.setup.FileContents;
+import grapevine.lab.setup.Learning;
 import grapevine.lab.setup.Lineage;
 import grapevine.lab.setup.Setup;
 import grapevine.lab.setup.TaskStarts;
@@ -183,14 +184,13 @@ public record Origin(
             for (Part run : runs) text = DataFiles.withoutFolders(text, run.experiment());
             String home = System.getProperty("user.home");
             if (home.length() > 1) text = DataFiles.replaced(text, Path.of(home), "~"); // some containers have /
-            return bare.around(text, runs.stream().flatMap(Origin::setups).toList())
-                    .map(gson::toJson)
-                    .orElse(text);
+            return bare.around(text, runs).map(gson::toJson).orElse(text);
         };
     }
 
     /** This origin with a text sealed in it, or with the reason why that is left out; empty if anybody may read the text. */
-    private Optional<Origin> around(String text, List<Setup> setups) {
+    private Optional<Origin> around(String text, List<Part> parts) {
+        List<Setup> setups = parts.stream().flatMap(Origin::setups).toList();
         if (setups.stream().anyMatch(Setup::hasSecretNoise))
             return Optional.of(with(Origin::sealed).to(SealedText.withSecret(text)));
         if (setups.stream().anyMatch(FileContents::quotesMemory))
@@ -198,10 +198,18 @@ public record Origin(
         try {
             return Optional.of(FileContents.files(setups))
                     .filter(files -> !files.isEmpty())
-                    .map(files -> with(Origin::sealed).to(SealedText.withFiles(text, files)));
+                    .map(files -> with(Origin::sealed).to(SealedText.withFiles(text, files)))
+                    .map(whole -> parts.stream().anyMatch(Origin::hasOtherFiles)
+                            ? with(Origin::refused).to("its data had changed since the run when it was saved")
+                            : whole);
         } catch (UncheckedIOException | IllegalArgumentException missing) { // its message may name the user's folders
             return Optional.of(with(Origin::refused).to("its settings quote a file that was gone when it was saved"));
         }
+    }
+
+    private static boolean hasOtherFiles(Part run) {
+        Learning learning = run.experiment().learning();
+        return run.data() != null && DataFiles.present(learning) && !learning.hasChecksum(run.data());
     }
 
     /** The settings of a run and of those from which it was forked, as far as their code is there. */

@@ -2,16 +2,22 @@ package grapevine.lab.store;
 
 import grapevine.base.Change;
 import grapevine.base.Notice;
+import grapevine.base.Records;
 import grapevine.base.files.HeldFiles;
+import grapevine.base.files.WritablePlace;
 import grapevine.checkpoint.Checkpoint;
 import grapevine.checkpoint.CheckpointWriter;
 import grapevine.checkpoint.parts.KeptCopies;
 import grapevine.data.io.FileLocks;
+import grapevine.lab.setup.Saving;
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -27,6 +33,8 @@ import java.util.function.UnaryOperator;
 final class CheckpointStore {
     private static final int TAIL = 64; // bytes at the end of a saved run, which hold its hash
 
+    private static final byte[] ZIP = {'P', 'K'}; // how a saved run begins
+
     private final Path file;
     private final KeptCopies copies;
     private final Map<String, Optional<CheckpointSummary>> summaries = new HashMap<>(); // by stamp
@@ -41,6 +49,19 @@ final class CheckpointStore {
         this.file = file;
         this.seen = seen;
         copies = new KeptCopies(file);
+    }
+
+    /** Rejects a place that cannot be written, or whose file is no saved run. */
+    void requireUsable() throws IOException {
+        WritablePlace.require(Saving.CALL, file);
+        if (!exists()) return;
+        try (InputStream in = new FileInputStream(file.toFile())) {
+            Records.require(
+                    Arrays.equals(in.readNBytes(ZIP.length), ZIP),
+                    Saving.CALL + " needs a new file or a saved run, got " + file + ", which is something else");
+        }
+        if (Files.exists(copies.folder()))
+            WritablePlace.require(Saving.CALL, copies.folder().resolve("copy"));
     }
 
     /** Does work during which no other process changes the file or its copies. */

@@ -3,7 +3,6 @@ package grapevine.lab.store;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import grapevine.base.Notice;
-import grapevine.base.files.WritablePlace;
 import grapevine.checkpoint.Checkpoint;
 import grapevine.data.io.FileLocks;
 import grapevine.lab.code.CodeHash.Fingerprint;
@@ -150,7 +149,7 @@ public final class Checkpointer {
         callStart = loop.round();
         skipped = 0;
         if (!Thread.currentThread().isInterrupted()) skipAhead(limit, experiment);
-        if (!placeChecked && skipped < limit.rounds()) WritablePlace.require(Saving.CALL, saving.path());
+        if (!placeChecked && skipped < limit.rounds()) read(store::requireUsable);
         placeChecked |= skipped < limit.rounds();
         if (ownCode && skipped == 0 && !code.equals(RunIdentity.UNKNOWN)) probes.begin();
         RuntimeException[] unsaved = {null};

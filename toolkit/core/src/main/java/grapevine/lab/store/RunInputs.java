@@ -93,7 +93,9 @@ public final class RunInputs {
     public static boolean areOf(JsonObject run, Setup setup) {
         String stored = RunIdentity.of(run).data();
         return stored.isEmpty()
-                || (setup.learning() instanceof FromData from && from.data() instanceof Drawn)
+                || (setup.learning() instanceof FromData from
+                        && from.data() instanceof Drawn
+                        && from.partition().checksum().isEmpty())
                 || DataIdentity.matches(
                         stored,
                         DataIdentity.of(setup.learning(), setup.learning().checksum()));

@@ -64,6 +64,9 @@ public final class StoredTables {
     }
 
     private static List<RunResult> answers(Path folder) throws IOException {
+        Records.require(
+                folder.toString().endsWith(".answers"),
+                CALL + " needs a file or a cluster's answers, got the folder " + folder + "; name one of its files");
         List<RunResult> runs = new ArrayList<>();
         try (Stream<Path> files = Files.walk(folder, 2)) {
             for (Path file : files.filter(it -> it.toString().matches(".*(\\.json|\\.outdated|-unknown)"))

@@ -288,7 +288,11 @@ public final class SweepView {
     }
 
     public void publish(Path path, boolean curves) {
-        Arguments.required("publish", path);
+        Path own = plan.places().file(),
+                target = Arguments.required("publish", path).toAbsolutePath().normalize();
+        Records.require(
+                own == null || !own.toAbsolutePath().normalize().equals(target),
+                "publish(path) needs another file than that of saveTo(path), got " + path);
         requireBegun();
         List<PublishedRuns.Entry> entries = trials.entries(curves);
         entries.forEach(entry -> entry.requireKey("csv(path) writes the measurements of any run"));

@@ -5,18 +5,57 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDManager;
 import grapevine.Experiment;
 import grapevine.Results;
 import grapevine.Sweep;
-import grapevine.core.Metric;
+import grapevine.core.Batch;
+import grapevine.core.Layout;
+import grapevine.core.Task;
+import grapevine.tasks.Agreement;
+import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
 
 /** Tables for papers. */
 class LatexTableTest {
 
+    /** Its only score has a fixed value. */
+    private record Scored(String metric, double score) implements Task {
+        private static final Task ZEROS = Agreement.from(0, 0, 0);
+
+        @Override
+        public int clients() {
+            return ZEROS.clients();
+        }
+
+        @Override
+        public Layout layout() {
+            return ZEROS.layout();
+        }
+
+        @Override
+        public NDArray start(NDManager manager, RandomGenerator random) {
+            return ZEROS.start(manager, random);
+        }
+
+        @Override
+        public NDArray gradients(NDArray X, Batch batch) {
+            return X.zerosLike();
+        }
+
+        @Override
+        public Map<String, double[]> evaluate(NDArray X) {
+            return Map.of(
+                    metric, DoubleStream.generate(() -> score).limit(X.size(0)).toArray());
+        }
+    }
+
     private static UnaryOperator<Experiment> scoring(String metric, double score) {
-        return e -> e.metric(Metric.of(metric, snapshot -> score));
+        return e -> e.task(new Scored(metric, score));
     }
 
     private static Sweep sweep(String metric, double first, double second, double third) {
