@@ -245,12 +245,7 @@ class GradeFolderTest(unittest.TestCase):
         method = "\n".join([f"void use({values}) throws Exception {{", *copies, *effects, "}"])
         secrets = """double secret = 1/3;
             double waits(double[] secret) { return sum(secret); }
-            var idle = Experiment.ring(3).consensusOnly().algorithm(new Idle()).schedule(new CosineDecay(977)).run(1);"""
-        method += """
-            record Idle() implements Algorithm<GossipSgd.State> {
-                public GossipSgd.State init(NDArray X) { return new GossipSgd.State(X); }
-                public GossipSgd.State step(GossipSgd.State s, Round r) { return init(r.mix(s.models())); }
-            }"""
+            var lossy = Experiment.ring(3).consensusOnly().channel(c -> c.drop(0.977)).run(1);"""
         hidden = graded("hidden", f"// BEGIN HIDDEN TESTS\n{secrets}\n// END HIDDEN TESTS")
         answer = labelled("answer", "int n = 1;", solution=True)
         self.write("a.ipynb", labelled("answer", "int n = 10^2;"))

@@ -154,11 +154,13 @@ class ClaimElsewhereTest {
         Path file = folder.resolve("runs.csv"), table = folder.resolve("table.csv");
         Files.writeString(table, rows(60));
         claim(RING.data(new Csv(table, "label"))).untuned().run().publish(file);
+        int before = StoredResults.table(file).rowCount();
         Files.writeString(table, rows(70));
         Claim changed = claim(RING.data(new Csv(table, "label"))).untuned();
         assertArrayEquals(
                 changed.run().values(Judgement.Role.SYSTEM),
-                changed.reuse(file).run().values(Judgement.Role.SYSTEM));
+                changed.reuse(file).run().publish(file).values(Judgement.Role.SYSTEM));
+        assertEquals(2 * before - 2, StoredResults.table(file).rowCount(), "the floor has no data, and two seeds");
     }
 
     private static String rows(int count) {

@@ -10,9 +10,12 @@ import grapevine.algorithms.FedAvg;
 import grapevine.base.Facades;
 import grapevine.charts.Chart;
 import grapevine.data.Digits;
+import grapevine.data.Points2d;
 import grapevine.metrics.TrainingLoss;
+import grapevine.training.LocalLayers;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -107,5 +110,24 @@ class ClientSampleTest {
         assertEquals(List.of(), warningsOf(() -> run.value("accuracy_min")));
         assertFalse(run.table().containsColumn("clients_tested"));
         assertEquals(0, run.clients().doubleColumn("accuracy").countMissing());
+    }
+
+    @Test
+    void clientsThatHaveNeverTakenPartAreScoredAsEachWouldBe() {
+        try (Run run = Experiment.federated(150, 3)
+                .data(new Points2d("moons", 2, 0.2, 600, 40, 1))
+                .model("mlp(400)")
+                .batch(2)
+                .algorithm(new FedAvg(0.3))
+                .trainWith(new LocalLayers(1))
+                .run(3)) {
+            double[] each = run.measure(now -> Map.of(
+                            "each",
+                            now.task().evaluate(now.models().duplicate()).get("loss")))
+                    .doubleColumn("each")
+                    .asDoubleArray();
+            assertTrue(DoubleStream.of(each).distinct().count() > 5);
+            assertArrayEquals(each, run.clients().doubleColumn("loss").asDoubleArray(), 1e-5);
+        }
     }
 }

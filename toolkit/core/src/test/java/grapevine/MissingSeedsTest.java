@@ -48,7 +48,11 @@ class MissingSeedsTest {
 
     /** Diverges with the last four seeds. */
     private static Experiment shaky(Experiment e) {
-        return e.gossipSgd(0.5).metric(now -> {
+        return failing(e.gossipSgd(0.5));
+    }
+
+    private static Experiment failing(Experiment e) {
+        return e.metric(now -> {
             if (high(now)) throw new NotFinite("too high");
             return Map.of();
         });
@@ -179,7 +183,7 @@ class MissingSeedsTest {
                 .algorithm("SGD", e -> e.gossipSgd(0.5))
                 .run(3);
         assertSays("SGD: not shown, " + TWO + " in 2", results.chart());
-        Chart line = sweep().vary("alpha", (e, alpha) -> alpha == 2 ? shaky(e) : e, 1, 2, 3)
+        Chart line = sweep().vary("alpha", (e, alpha) -> alpha == 2 ? failing(e) : e, 1, 2, 3)
                 .algorithm("SGD", e -> e.gossipSgd(0.5))
                 .run(3)
                 .plot("alpha", "error")
@@ -287,7 +291,7 @@ class MissingSeedsTest {
     @Test
     @Tag("slow")
     void theTuningChartSaysIfTheChosenRateDivergedWithReportedSeeds() {
-        Sweep sweep = sweep().algorithm("shaky", MissingSeedsTest::shaky)
+        Sweep sweep = sweep().algorithm("shaky", MissingSeedsTest::failing)
                 .rates(0.5, 1, 1.5)
                 .tunedOn(seeds(false).skip(2).findFirst().orElseThrow());
         assertSays("shaky: " + TWO + " at the chosen rate 1.0", sweep.run(1).tuning());

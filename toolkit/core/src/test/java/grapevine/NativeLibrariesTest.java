@@ -91,9 +91,9 @@ class NativeLibrariesTest {
     }
 
     @Test
-    void aNamedFolderWithoutPyTorchOnlyWarnsOnTheCpu() throws Exception {
+    void aNamedFolderWithoutPyTorchDoesNotMatterOnTheCpu() throws Exception {
         String said = trainsAlike("PyTorch", "PYTORCH_LIBRARY_PATH=" + classes, 0);
-        assertTrue(said.contains("Warning: PYTORCH_LIBRARY_PATH needs a folder with libtorch.so"), said);
+        assertFalse(said.contains("PYTORCH_LIBRARY_PATH"), said);
     }
 
     @Test

@@ -196,8 +196,8 @@ class PublishedSweepTest {
         assertTrue(Files.readAllLines(file()).get(1).startsWith("\"'=1+1, seed 0\","));
         assertEquals(0, sweep.reuse(file()).run(1).computed());
         var row = new Measurement(1, 0, 0, 0, Map.of("@sum", new double[] {-2}));
-        PublishedRuns.write(
-                List.of(new PublishedRuns.Entry("-x", "key", "", 0, 0, List.of(row), null, null, "")), file());
+        new PublishedRuns(List.of())
+                .publish(List.of(new PublishedRuns.Entry("-x", "key", "", 0, 0, List.of(row), null, null, "")), file());
         assertTrue(
                 Files.readString(file()).matches("(?s).*,'@sum,cells.count\n'-x,.*,-2.0,9\n"),
                 Files.readString(file()));

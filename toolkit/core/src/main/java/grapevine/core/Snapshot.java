@@ -13,6 +13,7 @@ import grapevine.machine.fusion.RowMoments;
 import grapevine.machine.fusion.SparseRows;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -312,9 +313,25 @@ public final class Snapshot {
     public Map<String, double[]> scoreClients(BiFunction<NDArray, int[], Map<String, double[]>> scorer) {
         int[] rows = sampleRows();
         if (models().size(0) <= task.tested()) return scoreRows(models(), rows, scorer);
-        if (!Shiftable.isShifted(task) && !task.statistics().perClient() && Windows.equalRows(models()))
-            return repeated(scoreRows(new int[] {0}, scorer));
+        boolean byModel = !Shiftable.isShifted(task) && !task.statistics().perClient(); // whichever client has it
+        if (byModel && Windows.equalRows(models())) return repeated(scoreRows(new int[] {0}, scorer));
         sampled |= rows.length < models().size(0);
+        if (!byModel || SparseRows.of(models()).isEmpty()) return scoreInParts(rows, scorer);
+        // The clients that have never taken part share one row, so the first of them stands for all.
+        BitSet written = new BitSet();
+        IntStream.of(SparseRows.of(models()).orElseThrow().writtenRows()).forEach(written::set);
+        int[] standIns = IntStream.of(rows)
+                .map(row -> written.get(row) ? row : written.nextClearBit(0))
+                .toArray();
+        int[] distinct = IntStream.of(standIns).distinct().sorted().toArray();
+        Map<String, double[]> scores = scoreInParts(distinct, scorer);
+        scores.replaceAll((name, each) -> IntStream.of(standIns)
+                .mapToDouble(row -> each[Arrays.binarySearch(distinct, row)])
+                .toArray());
+        return scores;
+    }
+
+    private Map<String, double[]> scoreInParts(int[] rows, BiFunction<NDArray, int[], Map<String, double[]>> scorer) {
         Map<String, double[]> scores = new LinkedHashMap<>();
         for (int from = 0; from < rows.length; from += task.tested()) {
             int[] some = Arrays.copyOfRange(rows, from, Math.min(rows.length, from + task.tested()));

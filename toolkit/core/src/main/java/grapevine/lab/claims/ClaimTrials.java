@@ -7,6 +7,7 @@ import grapevine.base.Quoted;
 import grapevine.core.Subject;
 import grapevine.core.text.NumberText;
 import grapevine.lab.claims.ClaimScores.Side;
+import grapevine.lab.formats.Corrections;
 import grapevine.lab.keys.StoredKey;
 import grapevine.lab.report.FailedTraining;
 import grapevine.lab.setup.FromData;
@@ -294,7 +295,9 @@ public final class ClaimTrials implements Trials.Group {
                 known.values().stream()
                         .map(Known::entry)
                         .sorted(Comparator.comparing(PublishedRuns.Entry::name))
-                        .toList());
+                        .toList(),
+                store.published,
+                Corrections.REVISION);
     }
 
     private void requireBudget(Map<ClaimRole, Double> costs, double allowed) {

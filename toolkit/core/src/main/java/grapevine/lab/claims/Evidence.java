@@ -23,13 +23,15 @@ public final class Evidence {
 
     public final ClaimScores data;
     private final List<PublishedRuns.Entry> runs; // none if it was opened from a file
+    private final PublishedRuns reused;
     final int revision; // under whose rules its scores hold
 
     public Evidence(ClaimScores data, List<PublishedRuns.Entry> runs) {
-        this(data, runs, Corrections.REVISION);
+        this(data, runs, new PublishedRuns(List.of()), Corrections.REVISION);
     }
 
-    Evidence(ClaimScores data, List<PublishedRuns.Entry> runs, int revision) {
+    Evidence(ClaimScores data, List<PublishedRuns.Entry> runs, PublishedRuns reused, int revision) {
+        this.reused = reused;
         this.data = data;
         this.runs = runs;
         this.revision = revision;
@@ -41,7 +43,7 @@ public final class Evidence {
             throw new IllegalStateException(
                     "publish(path) needs the judgement that claim.run() gave, got one that was opened from a file");
         runs.forEach(run -> run.requireKey("save(file) writes any judgement"));
-        PublishedRuns.write(runs, path);
+        reused.publish(runs, path);
     }
 
     public Side side(ClaimRole role) {

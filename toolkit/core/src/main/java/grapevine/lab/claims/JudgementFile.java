@@ -9,6 +9,7 @@ import grapevine.base.files.WholeFile;
 import grapevine.base.stored.Persistent;
 import grapevine.lab.claims.ClaimScores.Side;
 import grapevine.lab.formats.Corrections;
+import grapevine.lab.store.PublishedRuns;
 import grapevine.lab.store.RunResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -49,7 +50,7 @@ public final class JudgementFile {
             if (revision < Corrections.REVISION)
                 Notice.OLD_JUDGEMENT.print(
                         file + " was judged before a correction of Grapevine; claim.run() judges it today.");
-            return new Evidence(data, List.of(), revision);
+            return new Evidence(data, List.of(), new PublishedRuns(List.of()), revision);
         } catch (JsonParseException | NumberFormatException | TextDecoder.WrongEncoding e) {
             throw new IllegalArgumentException(damaged + ", which is damaged or something else", e);
         } catch (IOException e) {

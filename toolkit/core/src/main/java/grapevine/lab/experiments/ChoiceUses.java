@@ -204,14 +204,15 @@ final class ChoiceUses {
 
     private void ofTraining(Training training) {
         Schedule schedule = training.schedule();
-        if (!schedule.equals(new Training().schedule())
-                && IntStream.range(0, SCHEDULE_ROUNDS).anyMatch(t -> schedule.factor(t) != 1)) {
+        // A user's schedule may cover only the rounds of its run, so it is asked for others only before a refusal.
+        boolean asked = onlyAverages || CodeHash.isToolkit(schedule.getClass());
+        if (!schedule.equals(new Training().schedule()) && (!asked || changesRate(schedule))) {
             needsLearning(call("schedule", schedule));
             needs(
                     call("schedule", schedule),
                     "an algorithm that calls round.scheduled(learningRate)",
                     algorithm,
-                    run -> run.usage().scheduled());
+                    run -> run.usage().scheduled() || !changesRate(schedule));
         }
         if (training.localSteps() > 1) {
             if (setup.timing().compute() == null) needsLearning(call("localSteps", training.localSteps()));
@@ -230,6 +231,10 @@ final class ChoiceUses {
             else if (onGradients.contains(option) && !(option instanceof LocalParameters))
                 needs(Text.name(option.getClass()), "clients that compute gradients", algorithm, run -> !run.usage()
                         .ignoresOptions());
+    }
+
+    private static boolean changesRate(Schedule schedule) {
+        return IntStream.range(0, SCHEDULE_ROUNDS).anyMatch(t -> schedule.factor(t) != 1);
     }
 
     private void needsSteps(String call) {

@@ -137,7 +137,7 @@ final class RunFile {
             run.revision = Math.min(run.revision, RunIdentity.revision(json));
             if (changed.isEmpty()) {
                 run.loop.restore(checkpoint);
-                changed = code.inSavedRound(run.loop).map(how -> otherCode(file, byNumbers(how)));
+                changed = code.inSavedRound(run.loop, lineage).map(how -> otherCode(file, byNumbers(how)));
             }
             if (changed.isPresent()) freeze(run, Saved.withLastMeasurement(checkpoint), changed.get());
             else {

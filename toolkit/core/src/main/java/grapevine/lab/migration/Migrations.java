@@ -148,7 +148,13 @@ public final class Migrations {
 
     /** Whether a corrected rule makes today's measurements of the same models differ from those of an upgraded run. */
     public static boolean measuredOtherwise(JsonObject run, Setup setup) {
-        return Stream.of(CorrectedRule.TRAINING_LOSS_WITHOUT_PREDICT, CorrectedRule.EVERY_CLASS_IN_SAMPLE)
+        return Stream.of(
+                        CorrectedRule.TRAINING_LOSS_WITHOUT_PREDICT,
+                        CorrectedRule.EVERY_CLASS_IN_SAMPLE,
+                        CorrectedRule.METRICS_BY_LENGTH,
+                        CorrectedRule.POOLED_STATISTICS,
+                        CorrectedRule.MEAN_EPSILON,
+                        CorrectedRule.UNSHARED_REFERENCES)
                 .anyMatch(rule -> rule.heldIn(run) && rule.concerns.test(setup));
     }
 

@@ -79,8 +79,9 @@ public final class EditedCode {
     }
 
     /** How the measurement of the restored run differs from the saved one, in words. */
-    public Optional<String> inSavedRound(Simulation<?> restored) {
-        if (!inDoubt) return Optional.empty();
+    public Optional<String> inSavedRound(Simulation<?> restored, Lineage lineage) {
+        // The round of a fork was measured under the settings before it.
+        if (!inDoubt || (!lineage.isEmpty() && lineage.lastRound() == saved.round())) return Optional.empty();
         Stream<FirstRounds> stored = Stream.ofNullable(RunResult.GSON.fromJson(json.get(NUMBERS), FirstRounds.class));
         Stream<FirstRounds> measured = saved.history().stream()
                 .filter(row -> row.round() == saved.round() && !restored.outdated(row))

@@ -388,11 +388,13 @@ public final class PublishedRuns {
         return runs.values().stream().flatMap(List::stream);
     }
 
-    /** Whether it has read this file. */
-    public boolean hasRead(Path file) {
+    /** Writes runs to a file. If it is one of those that were read, it also keeps its other runs. */
+    public void publish(List<Entry> entries, Path file) {
         Path wanted = file.toAbsolutePath().normalize();
-        return checksums.keySet().stream()
-                .anyMatch(read -> read.toAbsolutePath().normalize().equals(wanted));
+        if (checksums.keySet().stream()
+                .anyMatch(read -> read.toAbsolutePath().normalize().equals(wanted)))
+            addTo("publish(path)", file, entries);
+        else write(entries, file, true);
     }
 
     /** Writes these runs, and after them those of the file that they do not replace. */
@@ -412,10 +414,6 @@ public final class PublishedRuns {
     }
 
     /** Writes the runs, completely or not at all. */
-    public static void write(Collection<Entry> entries, Path file) {
-        write(entries, file, true);
-    }
-
     private static void write(Collection<Entry> entries, Path file, boolean counted) {
         List<String> metrics = entries.stream()
                 .flatMap(entry -> entry.rows().stream())

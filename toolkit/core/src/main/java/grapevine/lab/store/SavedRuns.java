@@ -16,10 +16,14 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * The JSON file of {@code saveTo(path)}. It never loses a run, so a name may have several, of which the last is the newest.
@@ -33,6 +37,7 @@ public final class SavedRuns {
     public final Path file; // null: nothing is saved
     private final Map<String, List<RunResult>> runs = new LinkedHashMap<>(); // by name, the newest last
     private final List<Line> unwritten = new ArrayList<>();
+    private final Set<String> known = new HashSet<>(); // the hashes of the texts whose runs it has
     private OldKeys oldKeys; // null without a file
     private long written = System.nanoTime();
     private boolean changed;
@@ -56,7 +61,7 @@ public final class SavedRuns {
         } catch (IOException e) {
             throw new UncheckedIOException("saveTo(path) needs a place that can be written, got " + file + ": " + e, e);
         }
-        changed = read(CALL, file, runs);
+        changed = read(CALL, file, runs, this::isNew);
         oldKeys = new OldKeys(
                 runs.keySet(), name -> String.valueOf(runs.get(name).getLast().experiment()));
     }
@@ -64,7 +69,7 @@ public final class SavedRuns {
     /** All runs of a file and of its journal. */
     public static List<RunResult> all(String call, Path file) {
         Map<String, List<RunResult>> runs = new LinkedHashMap<>();
-        read(call, file, runs);
+        read(call, file, runs, text -> true);
         return runs.values().stream().flatMap(List::stream).toList();
     }
 
@@ -75,14 +80,21 @@ public final class SavedRuns {
         named.add(line.measured);
     }
 
-    /** Adds the runs of a file to others, and returns whether its journal has any. */
-    private static boolean read(String call, Path file, Map<String, List<RunResult>> runs) {
+    /** Whether it has neither read nor written this text before. Parsing takes far longer than hashing. */
+    private boolean isNew(String text) {
+        return known.add(DigestUtils.sha256Hex(text));
+    }
+
+    /** Adds the runs in the new texts of a file and its journal to others, and returns whether the journal has any. */
+    private static boolean read(String call, Path file, Map<String, List<RunResult>> runs, Predicate<String> isNew) {
         try {
             List<Line> lines = new ArrayList<>();
-            for (String line : new Journal(file).lines()) lines.add(RunResult.GSON.fromJson(line, Line.class));
+            for (String line : new Journal(file).lines())
+                if (isNew.test(line)) lines.add(RunResult.GSON.fromJson(line, Line.class));
             boolean journalled = !lines.isEmpty();
-            if (Files.size(file) > 0)
-                lines.addAll(0, List.of(RunResult.GSON.fromJson(Files.readString(file), Line[].class)));
+            String text = Files.readString(file);
+            if (!text.isEmpty() && isNew.test(text))
+                lines.addAll(0, List.of(RunResult.GSON.fromJson(text, Line[].class)));
             for (Line line : lines) {
                 History history = line.measured.history();
                 if (line.run == null
@@ -116,7 +128,8 @@ public final class SavedRuns {
     private void append(Line line) {
         if (unwritable) return;
         try {
-            FileLocks.update(file, () -> new Journal(file).append(RunResult.GSON.toJson(line)));
+            String text = RunResult.GSON.toJson(line);
+            if (isNew(text)) FileLocks.update(file, () -> new Journal(file).append(text));
         } catch (IOException e) {
             write(); // which warns if it fails too
         }
@@ -137,7 +150,12 @@ public final class SavedRuns {
     }
 
     private void merge() throws IOException {
-        if (Files.exists(file)) read(CALL, file, runs);
+        try {
+            if (Files.exists(file)) read(CALL, file, runs, this::isNew);
+        } catch (RuntimeException damaged) {
+            known.clear(); // or the next attempt would replace it
+            throw damaged;
+        }
         unwritten.forEach(line -> keep(line, runs));
         Line[] lines = runs.entrySet().stream()
                 .flatMap(named -> named.getValue().stream().map(run -> new Line(named.getKey(), run)))

@@ -46,7 +46,8 @@ public final class SweepTrials {
         trials = new Trials(cells, store, plan.places().cluster());
         whole.table(); // rejects equal names
 
-        boolean withData = cells.stream().allMatch(cell -> cell.published.reused == 0);
+        boolean withData = cells.stream().allMatch(cell -> cell.published.reused == 0)
+                && !waiting().stream().allMatch(store::has);
         if (plan.choices() != null) plan.choices().requireUsed(withData, plan.rounds());
         WarningLog log = new WarningLog();
         cells.forEach(cell -> cell.warnTo(log));

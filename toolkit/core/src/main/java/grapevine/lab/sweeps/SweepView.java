@@ -296,8 +296,7 @@ public final class SweepView {
         requireBegun();
         List<PublishedRuns.Entry> entries = trials.entries(curves);
         entries.forEach(entry -> entry.requireKey("csv(path) writes the measurements of any run"));
-        if (trials.store.published.hasRead(path)) PublishedRuns.addTo("publish(path)", path, entries);
-        else PublishedRuns.write(entries, path);
+        trials.store.published.publish(entries, path);
     }
 
     private String tunedMetric() {

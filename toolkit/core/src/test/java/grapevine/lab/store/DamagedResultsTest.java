@@ -33,7 +33,7 @@ class DamagedResultsTest {
                     null,
                     null,
                     ""));
-        PublishedRuns.write(runs, file);
+        new PublishedRuns(List.of()).publish(runs, file);
         return Files.readString(file);
     }
 
