@@ -321,7 +321,9 @@ public class MessageKindsTest {
     void timeAndBytesAreThoseOfTheMessagesSent() {
         Experiment linked = AVERAGING.timing(t -> t.link(new ConstantTime(0.25)));
         assertEquals(4 * 5 * 0.25, last(linked.algorithm(new DFedSam(5)), 4).time());
-        assertEquals(4, last(linked.algorithm(new LocalOnly()), 4).time());
+        try (Run silent = Unchecked.run(linked.algorithm(new LocalOnly()), 4)) {
+            assertEquals(4, silent.history().last().time());
+        }
         Experiment pairs = linked.asynchronous();
         assertEquals(
                 last(pairs, 1).time() + 4 * 0.25,

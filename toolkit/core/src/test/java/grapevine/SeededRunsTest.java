@@ -174,7 +174,7 @@ class SeededRunsTest {
     private static String line(Map.Entry<String, Experiment> named) {
         Experiment experiment = named.getValue();
         Path file = folder.resolve("half.run");
-        try (Run whole = experiment.run(ROUNDS).save(file).run(ROUNDS);
+        try (Run whole = Unchecked.run(experiment, ROUNDS).save(file).run(ROUNDS);
                 Run resumed = experiment.resume(file).run(ROUNDS)) {
             boolean network = named.getKey().startsWith("model");
             String line = end(whole, network);

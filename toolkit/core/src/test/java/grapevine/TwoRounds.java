@@ -28,6 +28,7 @@ import grapevine.data.Partition;
 import grapevine.data.Source;
 import grapevine.data.TinyImageNet;
 import grapevine.fixtures.GoodValues;
+import grapevine.graph.EpidemicLearning;
 import grapevine.graph.GraphSchedule;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.RandomRegular;
@@ -85,6 +86,8 @@ final class TwoRounds {
             if (W.topology().connected()) run(Experiment.on(W.topology()).mixing(W));
         } else if (made instanceof RandomRegular g)
             run(ring.topology(Topology.complete(4)).graphs(g));
+        else if (made instanceof EpidemicLearning g)
+            run(ring.topology(Topology.complete(4)).graphs(g));
         else if (made instanceof GraphSchedule g) run(ring.graphs(g));
         else if (made instanceof OuterOptimizer outer) use(call, new FedAvg().outer(outer));
         else if (made instanceof FedAvg || made instanceof DiLoCo || made instanceof DpFedAvg)
@@ -94,8 +97,8 @@ final class TwoRounds {
         else if (made instanceof LinkMatrix links && links.server() != null)
             run(ring.topology(Topology.federated(4, 4)).timing(t -> t.link(links)));
         else if (made instanceof Times law) run(ring.timing(t -> t.compute(law)));
-        else if (made instanceof Channel channel) run(ring.channel(channel.checksums(true)));
-        else if (made instanceof Availability availability) run(ring.availability(availability));
+        else if (made instanceof Channel channel) runUnchecked(ring.channel(channel.checksums(true)));
+        else if (made instanceof Availability availability) runUnchecked(ring.availability(availability));
         else if (made instanceof Timing timing && Timeline.endsEarly(timing))
             run(ring.topology(Topology.federated(4, 3))
                     .algorithm(new FedAvg())
@@ -128,6 +131,15 @@ final class TwoRounds {
         if (e.setup().learning() instanceof FromData data && data.model() == null) small = small.evaluateEvery(1);
         small.toString();
         try (Run run = small.run(2)) {
+            run.chart();
+            run.table();
+        }
+    }
+
+    /** Also with choices that have no effect, so that their values reach the rounds. */
+    private static void runUnchecked(Experiment e) {
+        e.toString();
+        try (Run run = Unchecked.run(e, 2)) {
             run.chart();
             run.table();
         }

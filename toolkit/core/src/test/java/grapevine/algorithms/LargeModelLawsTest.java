@@ -77,6 +77,11 @@ class LargeModelLawsTest {
         }
 
         @Override
+        public int defaultLocalSteps() {
+            return inner.defaultLocalSteps();
+        }
+
+        @Override
         public boolean stepsItself() {
             return inner.stepsItself();
         }

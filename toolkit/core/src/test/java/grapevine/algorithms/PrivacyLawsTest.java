@@ -11,6 +11,7 @@ import grapevine.data.Dataset;
 import grapevine.data.Drawn;
 import grapevine.data.Samples;
 import grapevine.privacy.DpSgd;
+import grapevine.tasks.Experts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -56,6 +57,7 @@ class PrivacyLawsTest {
                     .batch(4)
                     .algorithm(algorithm)
                     .trainWith(ONLY_NOISE);
+            if (name.startsWith("Spes")) experiment = experiment.model(new Experts(8, 2, 3));
             List<double[][]> models = new ArrayList<>();
             for (int seed = 1; seed <= 2; seed++)
                 try (Run run = experiment.data(new RandomRows(seed)).run(3)) {

@@ -52,7 +52,7 @@ final class RunFile {
             run.checkpointer.save("save(path)", path, () -> {
                 JsonObject json = experiment(run);
                 Optional<Measurement> last = run.newest().rows().stream().reduce((earlier, later) -> later);
-                EditedCode.describe(json, run.setup, last);
+                EditedCode.describe(json, run.setup, run.codeHash(), last);
                 last.ifPresent(row -> json.add(Saved.LAST, RunResult.GSON.toJsonTree(row)));
                 return json;
             });

@@ -54,10 +54,16 @@ public final class EditedCode {
                 .filter(any -> edited || !records.isEmpty());
     }
 
+    /** The hash of the own code as it is now; empty if there is none, or if it cannot be identified. */
+    public static Optional<String> hash(Setup setup) {
+        return Optional.of(setup).filter(RunIdentity::hasOwnCode).map(own -> RunIdentity.code(own)
+                .hash());
+    }
+
     /** Adds what the check needs to a run that is being saved; {@code last} is its newest measurement. */
-    public static void describe(JsonObject json, Setup setup, Optional<Measurement> last) {
+    public static void describe(JsonObject json, Setup setup, Optional<String> hash, Optional<Measurement> last) {
         if (!RunIdentity.hasOwnCode(setup)) return;
-        Optional.ofNullable(RunIdentity.code(setup).hash()).ifPresent(hash -> json.addProperty(HASH, hash));
+        hash.ifPresent(known -> json.addProperty(HASH, known));
         last.ifPresent(row -> json.add(NUMBERS, RunResult.GSON.toJsonTree(FirstRounds.of(row, setup))));
     }
 

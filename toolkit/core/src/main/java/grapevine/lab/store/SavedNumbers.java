@@ -21,7 +21,6 @@ public final class SavedNumbers {
 
     @Persistent("a paper's numbers")
     private static final class Stored {
-        int revision;
         double[][] rows;
     }
 
