@@ -183,7 +183,8 @@ class ExportedTest {
         assertEquals("", printed(() -> new Exported(file("softmax")).get()));
         for (String name : List.of("softmax", "sigmoid-classes"))
             assertEquals(
-                    new Exported(file(name)) + " needs to give logits, got a model that ends in a " + name.split("-")[0]
+                    new Exported(file(name)) + " needs to give logits, got a model that ends in a "
+                            + name.replace("-classes", "")
                             + ", although the loss applies its own; export it without that layer",
                     refusal(() -> on(file(name)).run(0)));
     }
