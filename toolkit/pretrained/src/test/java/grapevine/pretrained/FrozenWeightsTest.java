@@ -136,7 +136,7 @@ class FrozenWeightsTest {
                     run.model().weights().keySet(), started.model().weights().keySet());
             assertEquals(run.run(1).value("loss"), started.run(1).value("loss"), 1e-6);
         }
-        Experiment plain = fedEx("gpt2").algorithm(new Merging(false));
+        Experiment plain = fedEx("gpt2").localSteps(1).algorithm(new Merging(false));
         try (Run before = plain.run(0);
                 Run merged = plain.run(1)) {
             TrainedModel loaded = TrainedModel.load(merged.model().save(file), tiny("gpt2"));
