@@ -38,8 +38,8 @@ class SparkClusterTest {
             .setting("ring", e -> e)
             .setting("drops", e -> e.channel(c -> c.drop(0.3)))
             .algorithm("SGD", e -> e.gossipSgd())
-            .algorithm("wild", e -> e.gossipSgd(1e200))
-            .rates(0.1, 0.2, 0.3)
+            .algorithm("tracking", e -> e.algorithm(new GradientTracking()))
+            .rates(0.1, 0.2, 1e200)
             .seeds(0, 1);
 
     private static List<ProcessHandle> executors() {
