@@ -77,6 +77,7 @@ UNUSED = (
     "needs a random start",
     "needs a model that ends in",
     "needs a model with a hidden layer",
+    "needs the links to its server",
 )
 # What may change a result, and thereby its warnings. The changelog tells users of each.
 CORRECTIONS: dict[str, Callable[[Case], bool]] = {

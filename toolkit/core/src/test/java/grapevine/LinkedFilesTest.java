@@ -76,7 +76,8 @@ class LinkedFilesTest {
                 Files.createSymbolicLink(folder.resolve(name), Path.of("there").resolve(name));
         Path plain = folder.resolve("plain-" + name);
         writer.write(plain);
-        for (String before : new String[] {"old", null}) {
+        String old = name.equals("every.run") ? "" : "old"; // a checkpoint replaces no other file
+        for (String before : new String[] {old, null}) {
             if (before == null) Files.delete(target);
             else Files.writeString(target, before);
             writer.write(link);
