@@ -25,7 +25,7 @@ class InterruptedComparisonTest {
 
     private Comparison interrupted(Comparison comparison, int round, UnaryOperator<Comparison> call) {
         interruptAt.set(round);
-        call.apply(comparison);
+        var _ = call.apply(comparison);
         assertTrue(Thread.interrupted());
         return comparison;
     }

@@ -49,7 +49,7 @@ class OldResultsTest {
     }
 
     private static void assertComputesOnlyTheCorrectedRun(Path file, Function<Sweep, Results> run) throws IOException {
-        run.apply(BOTH);
+        var _ = run.apply(BOTH);
         withRevision(5, file);
         assertEquals(
                 List.of(file + " holds runs from before a correction, in which uploads and downloads took half the time"
