@@ -30,6 +30,7 @@ import grapevine.lab.setup.Setup;
 import grapevine.lab.store.Checkpointer;
 import grapevine.lab.store.EditedCode;
 import grapevine.lab.store.OwnCode;
+import grapevine.lab.store.RunIdentity;
 import grapevine.lab.store.RunInputs;
 import grapevine.lab.store.RunNoise;
 import grapevine.lab.warnings.ObservedRun;
@@ -83,7 +84,11 @@ public final class Runner implements AutoCloseable {
     private WarningLog optionWarnings; // null: nobody is told
     private final Set<AlgorithmUsage> examined = new HashSet<>(); // for those
     private Map<String, String> code;
-    private Optional<String> codeHash;
+    private Optional<String> codeHash = Optional.empty();
+
+    /** Whether own code is hashed before further rounds, for a file that may be saved later. */
+    public boolean notesCode;
+
     private ChangedInputs changedInputs; // null: none
     private Simulation<?> repeated; // a copy that has logged the last round; null: none
 
@@ -105,7 +110,7 @@ public final class Runner implements AutoCloseable {
         findsTargets = TargetSearch.mayMeasure(setup);
         stopping = new Stopping(setup, lineage, loop, targets);
         code = OwnCode.hashes(setup);
-        codeHash = EditedCode.hash(setup);
+        notesCode = RunIdentity.hasOwnCode(setup);
         device = Devices.name(Devices.of(Engine.getEngine(setup.runsOn())));
         describe = setup.learning() instanceof FromData from
                 ? IntStream.range(0, from.architectures())
@@ -222,7 +227,7 @@ public final class Runner implements AutoCloseable {
         loop.requireUnfrozen("a further round");
         dropRepeated();
         if (!code.isEmpty()) code = OwnCode.hashes(setup);
-        if (codeHash.isPresent()) codeHash = EditedCode.hash(setup);
+        if (notesCode) codeHash = EditedCode.hash(setup);
     }
 
     /** The hashes of own records, as they were in the last rounds. */
@@ -232,7 +237,7 @@ public final class Runner implements AutoCloseable {
 
     /** The hash of all own code, as it was in the last rounds. */
     public Optional<String> codeHash() {
-        return codeHash;
+        return codeHash.or(() -> EditedCode.hash(setup));
     }
 
     /** Prints the warnings about the options that are known now, and from now on those that rounds bring to light. */

@@ -120,6 +120,7 @@ public record Job(
         var events = new EventWriter(folder.get());
         try (LiveRun run = LiveRun.of(ExperimentSettings.of(setup), RunNoise.ofJob(data), rounds > 0 || time > 0)) {
             run.runner.findsTargets = true; // also in a claim's run, which measures only at its end
+            run.runner.notesCode = false; // its key has the code
             TargetSearch search = run.runner.targets;
             search.watch(targets);
             IntConsumer watched = round -> {
