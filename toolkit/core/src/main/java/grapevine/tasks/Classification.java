@@ -184,7 +184,7 @@ public final class Classification extends ScoredTask implements Classifier, Time
         return data.classes();
     }
 
-    /** The same task, which trains on these data in the rounds of a timed attack. */
+    /** Makes this task train on these examples in the rounds of a timed attack, and returns it. */
     public Classification poisonedAtTimes(Dataset examples) {
         poisoned = examples;
         return this;

@@ -59,7 +59,7 @@ public final class ChoiceCheck {
         of(experiments).byTrial(rounds);
     }
 
-    /** The same for what a fork chooses. The choices of the earlier rounds have had their turn. */
+    /** Refuses what is ambiguous or unused among the choices that a fork adds. */
     public static void ofFork(Setup before, Simulation<?> parent, ExperimentSettings after) {
         ForkRules.check(before, after.setup().preparedLike(before));
         Misfits.refuseInFork(before, parent, after.setup());

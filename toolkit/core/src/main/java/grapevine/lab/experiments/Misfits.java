@@ -22,7 +22,7 @@ public final class Misfits {
 
     private Misfits() {}
 
-    /** Refuses the first one. */
+    /** Refuses settings that have two meanings or do not suit the model. */
     public static void refuse(Setup setup) {
         refuseAny(ambiguities(setup));
         if (!dependOnModel(setup)) return;
@@ -31,7 +31,7 @@ public final class Misfits {
         }
     }
 
-    /** The same for an experiment whose task exists already. */
+    /** Refuses settings that have two meanings or do not suit the model of this task. */
     public static void refuse(Setup setup, Task task) {
         refuseAny(ambiguities(setup));
         refuseModel(setup, task);

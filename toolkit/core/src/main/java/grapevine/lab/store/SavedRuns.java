@@ -73,7 +73,7 @@ public final class SavedRuns {
         return runs.values().stream().flatMap(List::stream).toList();
     }
 
-    /** A run with further measurements, which has the same time, takes the place of its earlier form. */
+    /** Adds a run. It replaces an entry with the same duration and revision, which is taken for the same run. */
     private static void keep(Line line, Map<String, List<RunResult>> runs) {
         List<RunResult> named = runs.computeIfAbsent(line.run, any -> new ArrayList<>());
         named.removeIf(run -> run.seconds() == line.measured.seconds() && run.revision() == line.measured.revision());
