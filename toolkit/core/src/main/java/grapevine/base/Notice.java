@@ -6,6 +6,21 @@ import java.util.function.BooleanSupplier;
  * Every note or warning that the toolkit prints, each with the reason why it cannot be repaired or refused instead. Both go to
  * {@code System.err}, so that a program's output stays its own. Jupyter paints that stream red, so in a notebook the notes go
  * to {@code System.out}. A warning says that something is probably wrong.
+ *
+ * <p>The kernel and Spark's workers cannot reach this class, and print theirs themselves:
+ *
+ * <ul>
+ *   <li>Integers are divided, which is valid Java and may be meant.
+ *   <li>The operator ^ looks like a power, and is valid Java too.
+ *   <li>The result of an immutable value's method is discarded, as in a test of its error.
+ *   <li>A Unicode escape ends a comment, which JShell and the compiler read differently.
+ *   <li>A declaration uses a name that a later cell may define.
+ *   <li>A variable holds a value of code that has been defined again.
+ *   <li>JShell has reset a variable whose type was defined again.
+ *   <li>Another version of a library is loaded already, and cannot be unloaded.
+ *   <li>The user has interrupted a control's computation.
+ *   <li>A worker cannot delete a temporary file.
+ * </ul>
  */
 public enum Notice {
     // Progress and confirmations, which report no fault.
@@ -123,16 +138,43 @@ public enum Notice {
     // Settings whose effect users study. A run prints them through its WarningLog.
 
     /**
-     * Fifteen warnings. The chosen fault voids a guarantee, disconnects the graph (by a crash, by a trace), loses or
-     * destabilises delayed messages (three, and one for a fork), or lets a compression's error grow (two). The draw has
-     * given a defence too many attackers or too few messages, or left all attackers out. A trace begins late, a graph has
-     * no names to join by, the data make epsilon infinite, or the user's server has sent nothing.
+     * Warnings about a setting that its user may want to study.
+     *
+     * <ul>
+     *   <li>The chosen fault voids the algorithm's guarantee.
+     *   <li>The chosen crash disconnects the graph.
+     *   <li>The trace disconnects the graph.
+     *   <li>The chosen delay gives the algorithm another rule.
+     *   <li>The chosen delay loses messages in rounds without an exchange.
+     *   <li>The chosen delay is unstable on the graph.
+     *   <li>The chosen compression's error can grow in error feedback.
+     *   <li>The chosen compression's error can grow in the models.
+     *   <li>The draw has given a defence too many attackers.
+     *   <li>The draw has given a defence too few messages.
+     *   <li>The draw has left all attackers out.
+     *   <li>The trace begins late, which may be meant.
+     *   <li>A file has no names, so it can only be joined by position.
+     *   <li>The user's data or code make epsilon infinite.
+     *   <li>The user's server has sent nothing so far, and may do so later.
+     * </ul>
      */
     OPTIONS(Level.WARNING),
     /**
-     * Eight notes. A fork starts its algorithm anew, or goes on without a state that no longer applies or cannot be
-     * repeated. Sites have no test rows. The user's code leaves a message unread, leaves its optimizers' buffers open, or
-     * calls DJL's median or its unseeded random numbers.
+     * Notes on forks and on a user's code, whose purpose we cannot know.
+     *
+     * <ul>
+     *   <li>A fork starts its algorithm anew, since another's state does not fit.
+     *   <li>A fork goes on without a state that no longer applies.
+     *   <li>A fork lacks earlier messages, since the run cannot be repeated.
+     *   <li>Some sites have no test rows.
+     *   <li>The code leaves a message unread, which may be a baseline.
+     *   <li>The code makes equal optimizers in two places, which may or may not share their buffers.
+     *   <li>The code changes an optimizer's settings, which may or may not make a new one.
+     *   <li>The code applies an option to a gradient and to a step, which may have got another gradient.
+     *   <li>The code's server takes a step without an option, which may act in a later round.
+     *   <li>The code calls DJL's median, which differs from NumPy's.
+     *   <li>The code calls DJL's random numbers, which no seed reaches.
+     * </ul>
      */
     OPTION_EFFECT(Level.NOTE),
 

@@ -15,19 +15,30 @@ import org.junit.jupiter.api.Test;
 
 /** The list of notes and warnings stays short, since a fault is repaired or refused wherever that is possible. */
 class NoticeTest {
+    private static final Path SOURCE = Path.of("src/main/java/grapevine/base/Notice.java");
     private static final Pattern USE = Pattern.compile("\\bNotice\\.([A-Z_]+)\\b");
 
+    /** The list has a constant or an item of a Javadoc's list for each message. Progress and confirmations come first. */
     @Test
-    void theListHasAtMostAHundredMessages() {
-        assertTrue(Notice.values().length <= 100, Notice.values().length + " messages");
+    void theListHasAtMostAHundredWarningsAndNotes() throws IOException {
+        long items = Files.readString(SOURCE)
+                .lines()
+                .filter(line -> line.contains("<li>"))
+                .count();
+        long messages = Stream.of(Notice.values())
+                        .skip(Notice.FAILED_TRAINING.ordinal())
+                        .filter(notice -> notice != Notice.OPTIONS && notice != Notice.OPTION_EFFECT)
+                        .count()
+                + items;
+        assertTrue(messages <= 100, messages + " messages");
     }
 
     @Test
     void eachMessageHasAReason() throws IOException {
-        String source = Files.readString(Path.of("src/main/java/grapevine/base/Notice.java"));
+        String source = Files.readString(SOURCE);
         for (Notice notice : Notice.values())
             assertTrue(
-                    Pattern.compile("\\.\\s+\\*/\n    " + notice + "\\(")
+                    Pattern.compile("(\\.|</ul>)\\s+\\*/\n    " + notice + "\\(")
                             .matcher(source)
                             .find(),
                     notice.name());

@@ -100,18 +100,18 @@ final class Magics {
         MagicLine line = MagicLine.of(piece);
         Magic magic = magics.get(line.title());
         if (magic == null) return Optional.of(failure(piece, unknown(line.title())));
-        if (line.whole() || magic.equals(magics.get("%lsmagic"))) warnOfArguments(piece, line);
         try {
+            if (line.whole() || magic.equals(magics.get("%lsmagic"))) refuseArguments(line);
             return magic.run(piece, line, show);
         } catch (IllegalArgumentException e) {
             return Optional.of(failure(piece, e.getMessage()));
         }
     }
 
-    private static void warnOfArguments(Piece piece, MagicLine line) {
+    private static void refuseArguments(MagicLine line) {
         if (Pieces.skipBlank(line.line(), 0) < line.line().length())
-            System.err.println("Warning in " + piece.at(0) + ": " + line.title()
-                    + " ignores the rest of its line; move " + line.line() + " to the next line");
+            throw new IllegalArgumentException(line.title() + " needs nothing else on its line, got " + line.line()
+                    + "; move that to the next line");
     }
 
     private static String unknown(String title) {
@@ -140,12 +140,14 @@ final class Magics {
     }
 
     private Magic variables(Function<String, String> text) {
-        return (piece, line, show) -> onThread(piece, () -> {
-            warnOfArguments(piece, line);
-            List<String> names = evaluator.variables();
-            if (names.isEmpty()) System.out.println("There are no variables yet.");
-            names.forEach(name -> System.out.println(text.apply(name)));
-        });
+        return (piece, line, show) -> {
+            refuseArguments(line);
+            return onThread(piece, () -> {
+                List<String> names = evaluator.variables();
+                if (names.isEmpty()) System.out.println("There are no variables yet.");
+                names.forEach(name -> System.out.println(text.apply(name)));
+            });
+        };
     }
 
     /** A variable in one line, with the beginning of its value. */

@@ -215,11 +215,11 @@ class WholeCellTest {
 
     @Test
     @Tag("slow")
-    void textThatAMagicDoesNotUseIsReported() {
+    void textThatAMagicDoesNotUseIsRefused() {
         assertEquals(
-                "Warning in cell 1, line 1: %%time ignores the rest of its line; move int a = 1; to the next line",
-                warnings(() ->
-                        notebook.value("%%time int a = 1;\nint b = 2;", "%%time // a comment\nb++;", "%time b++;")));
+                "%%time needs nothing else on its line, got int a = 1;; move that to the next line",
+                notebook.failure("%%time int a = 1;\nint b = 2;").message());
+        assertEquals("", warnings(() -> notebook.value("int b = 2;", "%%time // a comment\nb++;", "%time b++;")));
     }
 
     @Test
