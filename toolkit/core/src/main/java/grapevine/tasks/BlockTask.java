@@ -118,8 +118,8 @@ abstract sealed class BlockTask extends DataTask implements PassTask, CommonStar
     }
 
     @Override
-    public final void prepareFurtherNetworks(int[] publicExamples, boolean validation, boolean pyTorchInitialisation) {
-        further.publish(publicExamples, validation);
+    public final void prepareFurtherNetworks(int[] publicExamples, boolean pyTorchInitialisation) {
+        further.publish(publicExamples);
         if (pyTorchInitialisation) further.initialiseAsPyTorch();
     }
 

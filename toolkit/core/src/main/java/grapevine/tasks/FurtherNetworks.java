@@ -47,7 +47,7 @@ final class FurtherNetworks implements TaskNetworks, AutoCloseable {
     private final NDManager manager;
     private List<FurtherTask> ofClients = List.of(); // which take turns; none if all have the task's
     private volatile Optional<PredictionRule> rule = Optional.empty();
-    private boolean asPyTorch, validation;
+    private boolean asPyTorch;
     private int[] shared = {}; // the positions of the public examples
 
     FurtherNetworks(BlockTask task) {
@@ -60,9 +60,8 @@ final class FurtherNetworks implements TaskNetworks, AutoCloseable {
         ofClients = blocks.stream().map(block -> onExamples(block, block, seed)).toList();
     }
 
-    void publish(int[] positions, boolean validated) {
+    void publish(int[] positions) {
         shared = positions.clone();
-        validation = validated;
     }
 
     void initialiseAsPyTorch() {
@@ -163,11 +162,6 @@ final class FurtherNetworks implements TaskNetworks, AutoCloseable {
     @Override
     public int publicExamples() {
         return shared.length;
-    }
-
-    @Override
-    public boolean publishesValidation() {
-        return validation;
     }
 
     @Override

@@ -28,7 +28,7 @@ final class DigitsTask {
                 .toList();
         Classification task = new Classification(
                 new Digits(EXAMPLES, 100, 0).load(), shares, Models.mlp(CLASSES, HIDDEN), Engines.standard(), 0);
-        task.prepareFurtherNetworks(IntStream.range(0, EXAMPLES).toArray(), false, false);
+        task.prepareFurtherNetworks(IntStream.range(0, EXAMPLES).toArray(), false);
         return task;
     }
 }

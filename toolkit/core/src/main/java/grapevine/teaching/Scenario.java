@@ -200,7 +200,7 @@ record Scenario(Setup setup, String calls, boolean data, boolean batchNorm) {
                         : Models.mlp(CLASSES, HIDDEN),
                 Engines.standard(),
                 0);
-        task.prepareFurtherNetworks(IntStream.range(0, EXAMPLES).toArray(), false, false);
+        task.prepareFurtherNetworks(IntStream.range(0, EXAMPLES).toArray(), false);
         return task;
     }
 

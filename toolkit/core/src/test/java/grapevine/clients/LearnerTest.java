@@ -35,6 +35,7 @@ import grapevine.core.Round;
 import grapevine.core.TrainingPass;
 import grapevine.data.Digits;
 import grapevine.fixtures.Phased;
+import grapevine.fixtures.Refusals;
 import grapevine.fixtures.StoredFiles;
 import grapevine.fixtures.TestEngines.EngineSource;
 import grapevine.graph.RoundContext;
@@ -530,10 +531,9 @@ class LearnerTest {
     void publicExamplesAreNeitherValidatedOnNorDealtOut() {
         Experiment hundred = DIGITS.data(new Digits(100, 10, 0)),
                 both = hundred.validation(0.2).publicExamples(0.3);
-        Set<String> seen = new HashSet<>();
-        assertTrue(StoredFiles.notes(() -> seen.addAll(published(hundred.validation(0.2), 20)))
-                .contains("so validation scores flatter it"));
-        assertEquals(seen, published(hundred.publicExamples(0.2), 20));
+        assertTrue(
+                Refusals.refusal(() -> published(hundred.validation(0.2), 20)).contains("needs public examples"));
+        Set<String> seen = new HashSet<>(published(hundred.publicExamples(0.2), 20)); // as validation(0.2) draws them
         assertEquals("", StoredFiles.notes(() -> seen.addAll(published(both, 30))));
         assertEquals(20 + 30, seen.size());
         try (Run run = both.algorithm(each(me -> me.memory().put("n", me.array(me.samples()))))

@@ -47,9 +47,6 @@ public interface TaskNetworks {
     /** The number of examples that belong to no client. */
     int publicExamples();
 
-    /** Whether the validation examples serve as the public ones. */
-    boolean publishesValidation();
-
     /** The inputs and the targets of some of the public examples. */
     NDList publicBatch(int[] places, NDManager owner);
 

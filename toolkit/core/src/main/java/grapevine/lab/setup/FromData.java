@@ -339,8 +339,7 @@ public record FromData(
             task.shift(new ShiftedData(
                     shift, spare.addTo(seen(clients, streams)), shares(clients, pooled, streams), streams));
         }
-        BitSet shared = publicExamples > 0 ? published(streams) : validated(streams);
-        task.prepareFurtherNetworks(shared.stream().toArray(), publicExamples == 0, pyTorchInitialisation);
+        task.prepareFurtherNetworks(published(streams).stream().toArray(), pyTorchInitialisation);
         if (mixed()) assignArchitectures(task, streams.seed());
         return task;
     }

@@ -240,10 +240,6 @@ abstract class RoundParty {
         require(
                 size >= 1 && size <= all && k >= 0,
                 call + " needs a size from 1 to the " + all + " public examples and k >= 0, got " + size + " and " + k);
-        if (task.publishesValidation())
-            work.assumptions.add(
-                    "has got the validation examples from publicBatch(size, k), so validation scores flatter it;"
-                            + " publicExamples(share) holds out others for that");
         int[] places = plan.streams()
                 .of("public batch", round.t(), k)
                 .ints(0, all)
