@@ -21,6 +21,7 @@ import grapevine.lab.live.RunProgress;
 import grapevine.lab.paths.PathsChart;
 import grapevine.lab.pictures.Origin;
 import grapevine.lab.running.ClientTable;
+import grapevine.lab.running.RunModels;
 import grapevine.lab.running.RunTables;
 import grapevine.lab.running.RunViews;
 import grapevine.lab.running.Runner;
@@ -63,7 +64,9 @@ public final class Run extends Facade<LiveRun> implements AutoCloseable, Drawabl
         return run.facade(Run.class, Run::new);
     }
 
+    /** Reads what needs the run's experiment, and not only its history and its arrays. */
     private <T> T read(Function<Runner, T> reader) {
+        inside().runner.requireExperiment("this call");
         return inside().read(reader);
     }
 
@@ -73,7 +76,7 @@ public final class Run extends Facade<LiveRun> implements AutoCloseable, Drawabl
 
     /** A chart from which the run can be repeated. */
     private Chart drawn(Function<Runner, Chart> drawing) {
-        return read(runner -> drawing.apply(runner).from(inside().origin()));
+        return inside().read(runner -> drawing.apply(runner).from(inside().origin()));
     }
 
     private Run going(Consumer<RunProgress> rounds) {
@@ -237,7 +240,7 @@ public final class Run extends Facade<LiveRun> implements AutoCloseable, Drawabl
 
     /** The measurements so far; with {@link Experiment#evaluateOn}, on the sample of the test set. */
     public History history() {
-        return read(runner -> runner.loop.history());
+        return inside().read(runner -> runner.loop.history());
     }
 
     /**
@@ -269,18 +272,18 @@ public final class Run extends Facade<LiveRun> implements AutoCloseable, Drawabl
      * a large state, as in {@code snapshot.state("own").get(client)}.
      */
     public double[][] models() {
-        return read(runner -> runner.loop.models());
+        return inside().read(runner -> runner.loop.models());
     }
 
     /** The arrays and numbers of the algorithm's state: their names, shapes and sizes. */
     public Table state() {
-        return read(runner -> RunTables.state(runner.loop));
+        return inside().read(runner -> RunTables.state(runner.loop));
     }
 
     /** A copy of one array of the {@link #state()}, such as {@code tracker}: usually a row for each client. */
     public double[][] state(String name) {
         Arguments.required("state", name);
-        return read(runner -> RunTables.component(runner.loop, name));
+        return inside().read(runner -> RunTables.component(runner.loop, name));
     }
 
     /**
@@ -344,7 +347,7 @@ public final class Run extends Facade<LiveRun> implements AutoCloseable, Drawabl
      * @throws IllegalArgumentException unless a model has two parameters, as in a {@code Quadratic} with two columns
      */
     public Chart paths() {
-        return drawn(runner -> PathsChart.of("paths()", runner).still());
+        return drawn(any -> read(runner -> PathsChart.of("paths()", runner).still()));
     }
 
     /**
@@ -354,7 +357,7 @@ public final class Run extends Facade<LiveRun> implements AutoCloseable, Drawabl
      * @throws IllegalArgumentException unless a model has two parameters
      */
     public Chart pathsFilm() {
-        return drawn(runner -> PathsChart.of("pathsFilm()", runner).film());
+        return drawn(any -> read(runner -> PathsChart.of("pathsFilm()", runner).film()));
     }
 
     /**
@@ -377,7 +380,7 @@ public final class Run extends Facade<LiveRun> implements AutoCloseable, Drawabl
      *     LocalLayers}, or if the clients' {@code predict} differs
      */
     public TrainedModel model() {
-        return read(Runner::model);
+        return read(runner -> runner.models.take(RunModels::model));
     }
 
     /**
@@ -387,7 +390,7 @@ public final class Run extends Facade<LiveRun> implements AutoCloseable, Drawabl
      * @throws IllegalArgumentException if there is no such client or network, or the run learns a task without data
      */
     public TrainedModel model(int client) {
-        return read(runner -> runner.model(client));
+        return read(runner -> runner.models.take(models -> models.model(client)));
     }
 
     /**
@@ -397,12 +400,12 @@ public final class Run extends Facade<LiveRun> implements AutoCloseable, Drawabl
      * @throws IllegalArgumentException if there is no such client, or the run learns a task without data
      */
     public TrainedModel personalModel(int client) {
-        return read(runner -> runner.personalModel(client));
+        return read(runner -> runner.models.take(models -> models.personalModel(client)));
     }
 
     /** The models kept by {@code draws(burnIn, every, most)}, the oldest first, shape (draws, n, d). */
     public double[][][] draws() {
-        return read(runner -> runner.loop.draws());
+        return inside().read(runner -> runner.loop.draws());
     }
 
     /** Plots the main metric, accuracy if there is one, against the rounds; see {@link #chart(String, String)}. */
@@ -426,12 +429,12 @@ public final class Run extends Facade<LiveRun> implements AutoCloseable, Drawabl
 
     /** Plots a metric against the rounds, with a line for each client and a dashed line for their mean. */
     public Chart trajectories(String metric) {
-        return drawn(runner -> view(views -> views.trajectories(metric)));
+        return drawn(runner -> new RunViews(runner, inside().experiment).trajectories(metric));
     }
 
     /** Draws the graph with each client coloured by a metric. In a notebook, a button plays it round by round. */
     public Chart film(String metric) {
-        return drawn(runner -> view(views -> views.film(metric)));
+        return drawn(runner -> new RunViews(runner, inside().experiment).film(metric));
     }
 
     /**
@@ -465,7 +468,7 @@ public final class Run extends Facade<LiveRun> implements AutoCloseable, Drawabl
 
     /** One row per measurement: the mean over clients, and the lowest and highest values. */
     public Table table() {
-        return read(runner -> inside().explained(
+        return inside().read(runner -> inside().explained(
                         RunTables.measurements(List.of(new RunTables.Measured("", history(), runner.setup)))
                                 .removeColumns("run")));
     }
@@ -545,6 +548,7 @@ public final class Run extends Facade<LiveRun> implements AutoCloseable, Drawabl
 
     /** The experiment; of a forked run, that after the last fork. */
     public Experiment experiment() {
+        inside().runner.requireExperiment("experiment()");
         return new Experiment(inside().experiment);
     }
 
@@ -566,8 +570,8 @@ public final class Run extends Facade<LiveRun> implements AutoCloseable, Drawabl
      * Continues a saved run, bit for bit as if it had never stopped. If the file was written by
      * {@code checkpointEvery(rounds, path)}, the run goes on saving to it, even if it was moved.
      *
-     * <p>If its data or its code have changed, it has its history, its models and its state, but refuses further rounds
-     * and new measurements. {@code fork(e -> e)} goes on with what is there now.
+     * <p>If its data or its code have changed or are missing, it has its history, its models and its state, but refuses
+     * further rounds and new measurements. {@code fork(e -> e)} goes on with what is there now, if that fits the state.
      */
     public static Run resume(Path saved) {
         return of(LiveRun.resume(null, Arguments.required("resume", saved)));

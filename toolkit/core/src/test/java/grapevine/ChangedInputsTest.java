@@ -3,9 +3,12 @@ package grapevine;
 import static grapevine.fixtures.StandardError.warningsOf;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.charts.Chart;
+import grapevine.core.Metric;
 import grapevine.core.Subject;
 import grapevine.data.Csv;
 import grapevine.fixtures.NotebookCells;
@@ -71,8 +74,8 @@ class ChangedInputsTest {
                     "a further round needs the data with which " + file + " was saved, got other data; run.fork(e -> e)"
                             + " goes on with these data, and may test on rows that it has trained on",
                     refusal(() -> resumed.run(1)));
-            for (Executable call : List.<Executable>of(
-                    resumed::scores, resumed::model, () -> resumed.save(file), () -> resumed.until(99.0)))
+            for (Executable call :
+                    List.<Executable>of(resumed::scores, () -> resumed.save(file), () -> resumed.until(99.0)))
                 assertTrue(refusal(call).contains("needs the data with which"));
             Path picture = folder.resolve("coins.svg");
             resumed.chart().save(picture);
@@ -88,16 +91,96 @@ class ChangedInputsTest {
     }
 
     @Test
-    void aRunOpensAlthoughItsTableHasGainedAClass() throws IOException {
+    void theModelOfARunOnAnEditedFileKeepsTheScalesWithWhichItWasTrained() throws IOException {
+        Path file = folder.resolve("coins.run"), then = folder.resolve("then"), now = folder.resolve("now");
+        try (Run saved = saved(file)) {
+            saved.model().save(then);
+            coins(rows -> rows.stream().map(row -> "7" + row).toList());
+            Run.resume(file).model().save(now);
+            assertEquals(-1, Files.mismatch(then, now));
+        }
+    }
+
+    @Test
+    void aRunOpensAlthoughItsTableHasGainedAClassOrIsGone() throws IOException {
         Path file = folder.resolve("coins.run");
         try (Run saved = saved(file)) {
-            coins(rows -> IntStream.range(0, rows.size())
+            Path table = coins(rows -> IntStream.range(0, rows.size())
                     .mapToObj(k -> k % 3 == 0 ? rows.get(k).replaceAll(".$", "c") : rows.get(k))
                     .toList());
-            try (Run resumed = Run.resume(file)) {
+            Run unfit = Run.resume(file);
+            Files.writeString(table, "x,y\n1,2\n");
+            Run unlabelled = Run.resume(file);
+            Files.delete(table);
+            Run gone = Run.resume(file), typed = saved.experiment().resume(file);
+            for (Run resumed : List.of(unfit, unlabelled, gone, typed)) {
                 assertWhole(saved, resumed);
-                assertTrue(refusal(() -> resumed.fork(e -> e)).contains("since its saved state no longer fits"));
+                for (Executable call : List.<Executable>of(
+                        () -> resumed.run(1),
+                        () -> resumed.fork(e -> e),
+                        resumed::experiment,
+                        resumed::model,
+                        resumed::scores,
+                        resumed::clients)) assertTrue(refusal(call).contains("with which " + file + " was saved"));
             }
+            assertTrue(refusal(() -> gone.run(1)).contains(table.toString()));
+        }
+    }
+
+    @Test
+    void aRunWhoseCodeIsNotHereHasItsStateItsDrawsAndItsCharts() throws IOException {
+        Path file = folder.resolve("own.run"), picture = folder.resolve("own.svg");
+        Experiment ring = Experiment.ring(4).klAdam().draws(0, 1, 3);
+        Run saved = ring.metric(Metric.of("m", now -> 3))
+                .run(3)
+                .fork(e -> e.batch(8))
+                .run(2)
+                .save(file);
+        Run resumed = Run.resume(file);
+        assertWhole(saved, resumed);
+        assertEquals(saved.toString(), resumed.toString());
+        assertEquals(saved.state().toString(), resumed.state().toString());
+        assertArrayEquals(saved.draws(), resumed.draws());
+        assertEquals(
+                saved.history().subject().changes(), resumed.history().subject().changes());
+        assertTrue(
+                refusal(() -> resumed.run(1)).endsWith("make the experiment again and call experiment.resume(path)"));
+        Comparison both = resumed.compare(ring.run(5));
+        assertEquals("own.run", both.table().getString(0, "run"));
+        for (Chart chart : List.of(resumed.chart(), both.chart())) {
+            chart.save(picture);
+            assertFalse(Files.readString(picture).contains("Agreement"));
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aRunOpensAlthoughTheStateOfItsAlgorithmHasGainedAnArray() throws IOException {
+        String file = Text.of(folder.resolve("own.run"));
+        String algorithm = "record Still() implements Algorithm<Still.S> { record S(NDArray models%s) implements"
+                + " Algorithm.State {} public S init(NDArray X) { return new S(X%s); }"
+                + " public S step(S s, Round r) { return s; } }";
+        try (NotebookCells cells = new NotebookCells()) {
+            cells.run(algorithm.formatted("", ""));
+            Run saved = cells.value(Run.class, "Experiment.ring(4).algorithm(new Still()).run(2).save(" + file + ")");
+            cells.run(algorithm.formatted(", NDArray M", ", X.zerosLike()"));
+            Run resumed = cells.value(Run.class, "Experiment.ring(4).algorithm(new Still()).resume(" + file + ")");
+            assertWhole(saved, resumed);
+            assertTrue(refusal(() -> resumed.run(1)).endsWith("since its saved state no longer fits"));
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void codeThatCountsItsCallsGoesOnFromTheCountAtWhichItWasSaved() throws IOException {
+        String file = Text.of(folder.resolve("count.run"));
+        String line = "Experiment.ring(4).consensusOnly().evaluateEvery(2).metric(Metric.of(\"m\", now -> ++calls))";
+        try (NotebookCells cells = new NotebookCells()) {
+            cells.run("int calls = 0; " + line + ".run(3).save(" + file + ");");
+            assertEquals(4, cells.value(Integer.class, line + ".resume(" + file + ").run(1).rounds()"));
+            cells.run("calls = 0;");
+            Run reset = cells.value(Run.class, line + ".resume(" + file + ")");
+            assertTrue(refusal(() -> reset.run(1)).contains("other values of the variables"));
         }
     }
 

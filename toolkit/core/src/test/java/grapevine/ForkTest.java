@@ -29,6 +29,7 @@ import grapevine.core.Metric;
 import grapevine.core.Round;
 import grapevine.data.Digits;
 import grapevine.fixtures.NotebookCells;
+import grapevine.fixtures.Refusals;
 import grapevine.graph.ModestProtocol;
 import grapevine.graph.RandomEdges;
 import grapevine.graph.Topology;
@@ -385,9 +386,34 @@ class ForkTest {
                 curves.get(0).getAsJsonArray("y").get(1),
                 curves.get(1).getAsJsonArray("y").get(0));
         assertEquals(
-                List.of(
-                        "new CosineDecay(15) gives the learning rate 0 in round 15, since it counts from the start of the first run."),
-                warningsOf(() -> run.fork(e -> e.schedule(new CosineDecay(15)))));
+                "fork(change) needs a schedule that has not ended, got new CosineDecay(15) in round 15; it counts from the start of the first run",
+                Refusals.refusal(() -> run.fork(e -> e.schedule(new CosineDecay(15)))));
+    }
+
+    @Test
+    @Tag("slow")
+    void aForkOfPushSumFindsTheMeanOrIsRefused() {
+        Experiment sums = Experiment.on(Topology.directedRing(4))
+                .task(Agreement.from(0, 4, 8, 20))
+                .algorithm(new PushSum());
+        Experiment late = sums.channel(c -> c.delay(3));
+        List<Experiment> all = List.of(
+                sums,
+                sums.channel(c -> c.delay(1)),
+                sums.channel(c -> c.staleness(2)),
+                late,
+                late.graphs(new RandomEdges(0.7)));
+        int refused = 0;
+        for (Experiment before : all)
+            for (Experiment after : all)
+                try (Run run = before.evaluateEvery(1000).run(5);
+                        Run fork = run.fork(e -> after.evaluateEvery(1000))) {
+                    assertEquals(8, fork.run(1500).models()[0][0], 1e-6, before + " to " + after);
+                } catch (IllegalArgumentException loses) {
+                    assertTrue(loses.getMessage().endsWith("use staleness(rounds) before and after the fork"));
+                    refused++;
+                }
+        assertEquals(8 + 3 + 1, refused); // a shorter delay, one after staleness, and one whose links become steady
     }
 
     @Test

@@ -20,6 +20,7 @@ import grapevine.data.LibSvm;
 import grapevine.data.Source;
 import grapevine.fixtures.ForgedRuns;
 import grapevine.fixtures.NotebookCells;
+import grapevine.fixtures.Refusals;
 import grapevine.fixtures.TestSize;
 import grapevine.lab.formats.Version;
 import grapevine.lab.report.Platform;
@@ -409,9 +410,7 @@ class OriginTest {
         SMALL.run(1).save(file).close();
         String saving = "{\"record\":\"Saving\",\"rounds\":1,\"path\":\"" + folder.resolve("victim") + "\"}";
         Path forged = ForgedRuns.replaced(file, "\"checkpointEvery\":null}", "\"checkpointEvery\":" + saving + "}");
-        refused(
-                "Run.resume(path) needs an experiment that names no file to be written, got checkpointEvery",
-                () -> Run.resume(forged).run(1));
+        Refusals.assertOnlyOpens("needs an experiment that names no file to be written, got checkpointEvery", forged);
         assertFalse(Files.exists(folder.resolve("victim")));
     }
 

@@ -4,6 +4,7 @@ import static grapevine.ExperimentTest.SMALL;
 import static grapevine.fixtures.Refusals.refused;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.nn.Blocks;
 import ai.djl.nn.SequentialBlock;
@@ -22,6 +23,7 @@ import grapevine.data.ClassesPerClient;
 import grapevine.data.Digits;
 import grapevine.data.DirichletSizes;
 import grapevine.fixtures.ForgedRuns;
+import grapevine.fixtures.Refusals;
 import grapevine.fixtures.TestEngines;
 import grapevine.fixtures.TestSize;
 import grapevine.graph.ColumnStochasticWeights;
@@ -155,9 +157,9 @@ class SavedExperimentTest {
                 Run resumed = mine.resume(file)) {
             assertArrayEquals(run.run(2).models(), resumed.run(2).models());
         }
-        refused(
+        Refusals.assertOnlyOpens(
                 "Run.resume(path) needs an experiment of this toolkit's own parts, got Mine as its algorithm; make the experiment again and call experiment.resume(path)",
-                () -> Run.resume(file));
+                file);
         refused(
                 "resume(path) needs the experiment that was saved, " + mine + ", got " + SMALL,
                 () -> SMALL.resume(file));
@@ -176,19 +178,16 @@ class SavedExperimentTest {
                 "Digits",
                 "gossipSgd")) {
             Path forged = ForgedRuns.replaced(file, chosen, '"' + name + '"');
-            refused(
+            Refusals.assertOnlyOpens(
                     "Run.resume(path) needs an experiment of this toolkit's own parts, got " + name
                             + " as its algorithm; make the experiment again and call experiment.resume(path)",
-                    () -> Run.resume(forged));
+                    forged);
         }
         Path nameless = ForgedRuns.replaced(file, "{\"record\":" + chosen + ",", "{");
-        refused(
-                "Run.resume(path) needs an experiment that this version knows, got a grapevine.core.Algorithm without a"
-                        + " name as its algorithm",
-                () -> Run.resume(nameless));
-        refused(
-                "Run.resume(path) needs an experiment that this version knows, got null as its batch",
-                () -> Run.resume(ForgedRuns.replaced(file, "\"batch\":8", "\"batch\":null")));
+        assertTrue(Refusals.refusal(() -> Run.resume(nameless)).endsWith("damaged or something else"));
+        Refusals.assertOnlyOpens(
+                "needs an experiment that this version knows, got null as its batch",
+                ForgedRuns.replaced(file, "\"batch\":8", "\"batch\":null"));
         Path speechless = ForgedRuns.replaced(file, "\"call\":", "\"calls\":");
         String damaged = "resume needs a whole file written by save(path), got " + speechless
                 + ", which is damaged or something else";

@@ -31,6 +31,7 @@ import grapevine.data.Csv;
 import grapevine.data.LibSvm;
 import grapevine.data.Source;
 import grapevine.fixtures.ForgedRuns;
+import grapevine.fixtures.Refusals;
 import grapevine.fixtures.SavedRunFile;
 import grapevine.fixtures.StoredFiles;
 import grapevine.graph.Topology;
@@ -40,7 +41,6 @@ import grapevine.training.GradientClipping;
 import grapevine.training.Momentum;
 import grapevine.training.WeightDecay;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -185,7 +185,7 @@ class StoredRunsTest {
     @Test
     void aRunOfFormat3RefusesOtherPartsOfTheUser() {
         Path saved = file(FORMAT_3, "own-schedule.run");
-        assertTrue(refusal(() -> Run.resume(saved)).contains("got Halved as its schedule"));
+        Refusals.assertOnlyOpens("got Halved as its schedule", saved);
         for (Experiment other : List.of(RING, RING.schedule(StoredFiles.halvedAfter(9))))
             assertTrue(
                     refusal(() -> other.resume(saved)).startsWith("resume(path) needs the experiment that was saved"));
@@ -219,9 +219,7 @@ class StoredRunsTest {
                     .getMessage()
                     .contains("needs the data with which " + saved));
             Files.delete(table);
-            assertTrue(assertThrows(UncheckedIOException.class, () -> Run.resume(saved))
-                    .getMessage()
-                    .contains("table.csv"));
+            Refusals.assertOnlyOpens("table.csv", saved);
         }
     }
 

@@ -1,10 +1,10 @@
 package grapevine;
 
-import static grapevine.fixtures.Refusals.refused;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import grapevine.fixtures.NotebookCells;
+import grapevine.fixtures.Refusals;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -105,10 +105,10 @@ public class TypedValuesTest {
                     grapevine.TypedValuesTest.MADE.add(Experiment.ring(4).consensusOnly().attack(1, new SignFlip(1)));
                     """);
             MADE.get(0).run(1).save(folder.resolve("run")).close();
-            refused(
+            Refusals.assertOnlyOpens(
                     "Run.resume(path) needs the code of SignFlip, its attack, got none; run the cell that defines it, or make the"
                             + " experiment again and call experiment.resume(path)",
-                    () -> Run.resume(folder.resolve("run")));
+                    folder.resolve("run"));
             MADE.get(0).resume(folder.resolve("run")).close();
         }
     }

@@ -7,6 +7,7 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParseException;
+import com.google.gson.JsonPrimitive;
 import grapevine.base.Change;
 import grapevine.base.Records;
 import grapevine.base.files.LfsPointer;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
+import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipInputStream;
@@ -163,8 +165,8 @@ public record Checkpoint(
      * @param start the state at the start of such a run
      */
     public <S extends Record & Algorithm.State> RunState<S> state(S start, int mostDraws, NDManager manager) {
-        Map<String, NDArray> arrays = arrays(manager);
-        S state = state(start, arrays, manager, true);
+        Map<String, NDArray> arrays = joined(arrays(manager), start.models().size(0));
+        S state = state(start, arrays, manager);
         List<NDArray> draws = new ArrayList<>();
         for (int k = 0; arrays.containsKey(DRAWS + k); k++)
             draws.add((NDArray) value(DRAWS + k, start.models(), arrays));
@@ -186,23 +188,46 @@ public record Checkpoint(
                 SavedNetwork.read(numbers.get(NETWORK), arrays));
     }
 
-    /** The algorithm's saved state, whichever shapes its arrays have. */
-    public <S extends Record & Algorithm.State> S anyState(S start, NDManager manager) {
-        return state(start, arrays(manager), manager, false);
+    /**
+     * What the file holds of the clients, read without its algorithm.
+     *
+     * @param components the arrays and numbers of the algorithm's state, and the optimizer's buffers
+     * @param draws the oldest first
+     */
+    public record Contents(Map<String, Object> components, List<NDArray> draws) {}
+
+    /** The contents for so many clients, with arrays owned by {@code manager}. */
+    public Contents contents(int clients, NDManager manager) {
+        Map<String, NDArray> arrays = joined(arrays(manager), clients);
+        Map<String, Object> components = new LinkedHashMap<>(arrays);
+        numbers.forEach((name, value) -> {
+            if (value instanceof JsonPrimitive number)
+                components.put(name, number.isBoolean() ? number.getAsBoolean() : number.getAsDouble());
+        });
+        components.keySet().removeIf(name -> name.contains("."));
+        if (arrays.containsKey(BUFFERS)) components.put("optimizerBuffers", arrays.get(BUFFERS));
+        return new Contents(
+                components,
+                IntStream.iterate(0, k -> arrays.containsKey(DRAWS + k), k -> k + 1)
+                        .mapToObj(k -> arrays.get(DRAWS + k))
+                        .toList());
+    }
+
+    private Map<String, NDArray> joined(Map<String, NDArray> arrays, long clients) {
+        if (numbers.containsKey(StoredRows.PREFIX))
+            for (String name : GSON.fromJson(numbers.get(StoredRows.PREFIX), String[].class))
+                StoredRows.join(arrays, name, clients);
+        return arrays;
     }
 
     @SuppressWarnings("unchecked")
-    private <S extends Record & Algorithm.State> S state(
-            S start, Map<String, NDArray> arrays, NDManager manager, boolean sameShapes) {
-        if (numbers.containsKey(StoredRows.PREFIX))
-            for (String name : GSON.fromJson(numbers.get(StoredRows.PREFIX), String[].class))
-                StoredRows.join(arrays, name, start.models().size(0));
+    private <S extends Record & Algorithm.State> S state(S start, Map<String, NDArray> arrays, NDManager manager) {
         Map<String, Object> values = new LinkedHashMap<>();
         Records.components(start).forEach((name, value) -> {
             if (value instanceof NDArray first && StoredComponents.isAdded(start.getClass(), name))
                 arrays.computeIfAbsent(
                         name, absent -> SparseRows.copy(first, manager)); // the state has gained it since
-            values.put(name, value(name, sameShapes || !arrays.containsKey(name) ? value : arrays.get(name), arrays));
+            values.put(name, value(name, value, arrays));
         });
         return Records.rebuild((Class<S>) start.getClass(), values);
     }

@@ -6,6 +6,7 @@ import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.Metric;
 import grapevine.core.Snapshot;
+import grapevine.core.Subject;
 import grapevine.core.evaluation.TestSample;
 import grapevine.core.measures.CrashedClients;
 import grapevine.core.measures.MetricTable;
@@ -22,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Measures the clients of a run between two rounds, and keeps the history and the time that the run has taken. */
@@ -37,6 +39,7 @@ final class Measurements {
     private Measurement latest; // null until it is asked for
     private Measurement full; // the same for all clients, on the whole test set
     private UnaryOperator<String> refusal; // of anything new, by what it needs; null: all is possible
+    Subject subject; // of the history
     double seconds; // of all rounds
     double testingSeconds, otherSeconds; // since the simulation was created
 
@@ -52,6 +55,7 @@ final class Measurements {
         this.execution = execution;
         this.draws = draws;
         plan = execution.plan();
+        subject = chosen.subject();
     }
 
     /** Adds the time of a round. */
@@ -98,6 +102,16 @@ final class Measurements {
     void freeze(UnaryOperator<String> reason) {
         refusal = reason;
         latest = hasCurrent() ? history.last() : null;
+    }
+
+    <T> T unfrozen(Supplier<T> value) {
+        UnaryOperator<String> kept = refusal;
+        refusal = null;
+        try {
+            return value.get();
+        } finally {
+            refusal = kept;
+        }
     }
 
     boolean isFrozen() {
@@ -211,11 +225,11 @@ final class Measurements {
     }
 
     History recorded() {
-        return new History(history.copy(), chosen.subject());
+        return new History(history.copy(), subject);
     }
 
     History history() {
-        return hasCurrent() || isFrozen() ? recorded() : new History(history.copyWith(latest()), chosen.subject());
+        return hasCurrent() || isFrozen() ? recorded() : new History(history.copyWith(latest()), subject);
     }
 
     void markFork(Measurements other) {

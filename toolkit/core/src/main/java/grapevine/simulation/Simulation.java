@@ -11,6 +11,7 @@ import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.Metric;
 import grapevine.core.Snapshot;
+import grapevine.core.Subject;
 import grapevine.core.Task;
 import grapevine.core.measures.Thresholds;
 import grapevine.core.traits.ReceivedMessage;
@@ -40,6 +41,7 @@ import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -419,12 +421,14 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
         loggedSince = execution.round();
     }
 
-    /** Takes only the algorithm's state and the history of a saved run, whose arrays may have any shape. */
-    public void restoreToRead(Checkpoint saved) {
-        try (NDManager scope = base.newSubManager()) {
-            execution.replace(saved.anyState(execution.state(), scope), saved.round());
-        }
+    /** Shows the history and the arrays of a saved run of another experiment instead of its own; freeze it afterwards. */
+    public void restoreToRead(Checkpoint saved, Subject subject) {
+        Checkpoint.Contents contents = saved.contents(plan.clients(), base);
+        execution.replace(execution.state(), saved.round());
+        storedState = contents.components();
+        draws.restore(contents.draws());
         measurements.restore(saved.history(), saved.seconds());
+        measurements.subject = subject;
     }
 
     /**
@@ -434,6 +438,11 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
      */
     public void freeze(UnaryOperator<String> refusal) {
         measurements.freeze(refusal);
+    }
+
+    /** Computes a value as if the simulation were not frozen; the caller knows that the change does not affect it. */
+    public <T> T unfrozen(Supplier<T> value) {
+        return measurements.unfrozen(value);
     }
 
     /** Rejects a call if the simulation is {@linkplain #freeze frozen}. */

@@ -123,7 +123,11 @@ class ExportedTest {
                 + before.sha256() + ", got " + new Exported(model).sha256()
                 + "; for the changed model, call new Exported(file) again";
         assertEquals(message, refusal(before::get));
-        assertTrue(refusal(() -> Run.resume(saved)).contains(message));
+        try (Run opened = Run.resume(saved)) {
+            assertTrue(assertThrows(IllegalStateException.class, () -> opened.run(1))
+                    .getMessage()
+                    .contains(message));
+        }
         assertTrue(
                 refusal(() -> on(model).resume(saved)).startsWith("resume(path) needs the experiment that was saved"));
     }

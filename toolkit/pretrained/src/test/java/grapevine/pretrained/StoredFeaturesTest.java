@@ -9,6 +9,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Cluster;
@@ -77,7 +78,11 @@ class StoredFeaturesTest {
     }
 
     private void assertBothRefused(String part) {
-        assertContains(part, refusal(() -> Run.resume(saved)));
+        assertContains(
+                part,
+                assertThrows(IllegalStateException.class, () -> Run.resume(saved)
+                                .run(1))
+                        .getMessage());
         assertContains(part, refusal(() -> Run.from(picture)));
     }
 

@@ -18,6 +18,7 @@ import grapevine.lab.running.TestingHint;
 import grapevine.lab.setup.Arguments;
 import grapevine.lab.setup.ExperimentMetrics;
 import grapevine.lab.setup.FileContents;
+import grapevine.lab.setup.ForkRules;
 import grapevine.lab.setup.Lineage;
 import grapevine.lab.setup.Setup;
 import grapevine.lab.store.Checkpointer;
@@ -137,13 +138,17 @@ public final class LiveRun implements AutoCloseable {
     /** A new run that goes on under a changed experiment, with places for what it has to say. */
     public synchronized LiveRun fork(
             UnaryOperator<ExperimentSettings> change, Consumer<String> notes, Consumer<String> warnings) {
+        runner.requireForkable();
         ExperimentSettings next = change.apply(experiment.withSetup(runner.setup.unsaved()));
         require(next != null, "fork(change) needs a change that gives an experiment, got null");
         ChoiceCheck.ofFork(runner.setup, loop, next);
         Runner fork = runner.fork(next.setup(), this::recorded, notes, warnings);
         List<Metric> added = new ArrayList<>(next.setup().observation().metric());
         added.removeAll(runner.setup.observation().metric());
-        return new LiveRun(next, fork).checked(() -> fork.loop.checkNamesOf(added::contains));
+        return new LiveRun(next, fork).checked(() -> {
+            ForkRules.checkShares(loop, fork.loop);
+            fork.loop.checkNamesOf(added::contains);
+        });
     }
 
     public synchronized void save(Path path) {
@@ -209,6 +214,8 @@ public final class LiveRun implements AutoCloseable {
             FAILED.set(this);
             events.failed(failure);
             throw failure;
+        } finally {
+            runner.wentOn();
         }
     }
 
@@ -275,7 +282,9 @@ public final class LiveRun implements AutoCloseable {
     }
 
     public String label() {
-        return FileContents.hidden(runner.lineage.isEmpty() ? experiment.toString() : toString(), experiment.setup());
+        return runner.fileLabel()
+                .orElseGet(() -> FileContents.hidden(
+                        runner.lineage.isEmpty() ? experiment.toString() : toString(), experiment.setup()));
     }
 
     /** The current mean of a metric over all clients, on the whole test set. */
@@ -311,9 +320,9 @@ public final class LiveRun implements AutoCloseable {
         return fork;
     }
 
-    /** The origin of its charts. */
+    /** The origin of its charts; empty without its experiment. */
     public Supplier<String> origin() {
-        return Origin.text(Origin.OF_RUNS, List.of(part("")), null);
+        return runner.savedCall != null ? () -> "" : Origin.text(Origin.OF_RUNS, List.of(part("")), null);
     }
 
     /** A table whose title says why its epsilon is infinite, if it is. */
@@ -332,7 +341,12 @@ public final class LiveRun implements AutoCloseable {
 
     @Override
     public String toString() {
+        if (runner.savedCall != null) return runner.savedCall;
         if (!runner.lineage.isEmpty()) return FileLabels.withFolders(() -> runner.lineage.code(experiment, rounds()));
-        return experiment + " after " + rounds() + (rounds() == 1 ? " round" : " rounds");
+        return after(experiment, rounds());
+    }
+
+    static String after(Object experiment, int rounds) {
+        return experiment + " after " + rounds + (rounds == 1 ? " round" : " rounds");
     }
 }

@@ -1,7 +1,6 @@
 package grapevine.lab.live;
 
 import com.google.gson.JsonObject;
-import grapevine.base.Change;
 import grapevine.base.Notice;
 import grapevine.checkpoint.Checkpoint;
 import grapevine.core.GradientPrivacy;
@@ -41,7 +40,7 @@ import java.util.function.UnaryOperator;
 /** Saves a run to its file, and resumes it from there. */
 final class RunFile {
     private static final String ALGORITHM_START = "algorithmStart", CORRECTIONS = "corrections";
-    private static final SettingsJson READER =
+    static final SettingsJson READER =
             new SettingsJson("Run.resume(path)", "call experiment.resume(path)", OwnCode.NOTEBOOK);
 
     private RunFile() {}
@@ -70,6 +69,7 @@ final class RunFile {
         json.asMap().putAll(run.marks.asMap());
         if (run.lineage.noise() != null) json.addProperty(RunNoise.NAME, run.lineage.noise());
         run.inputs.describe(json);
+        run.models.describe(json);
         if (!run.lineage.isEmpty()) {
             json.add(RunIdentity.FORKS, run.lineage.json());
             json.addProperty(ALGORITHM_START, run.loop.algorithmStart());
@@ -100,7 +100,7 @@ final class RunFile {
     }
 
     /**
-     * The run in a file. It is frozen if its data or its code have changed since it was saved.
+     * The run in a file. It is frozen if its data or its code have changed since it was saved, or are missing.
      *
      * @param typed the experiment as the user typed it again; null: it is read from the file
      */
@@ -121,28 +121,63 @@ final class RunFile {
         } catch (IOException e) {
             throw unreadable(file, e);
         }
-        JsonObject json = reading(file, () -> checkpoint.experiment().getAsJsonObject());
-        Setup setup = reading(file, () -> resumed(json, file, typed, checkpoint.round()));
-        Lineage lineage = reading(file, () -> lineage(json, setup, checkpoint));
-        EditedCode code = reading(file, () -> new EditedCode(setup, checkpoint));
-        // The first rounds are repeated before the run takes its own memory.
-        Optional<ChangedInputs> changed = otherData(json, setup, file).or(() -> code.byHash()
-                .or(() -> code.inFirstRounds(lineage).map(RunFile::byNumbers))
-                .map(how -> otherCode(file, how)));
-        Runner run = new Runner(setup, RunNoise.resumed(setup, lineage, json, checkpoint.round()), null, false);
+        return reading(file, () -> opened(typed, checkpoint));
+    }
+
+    private static Runner opened(Setup typed, Checkpoint saved) {
+        Path file = saved.file();
+        JsonObject json = saved.experiment().getAsJsonObject();
+        Saved.call(json); // a file without one is damaged
+        Setup chosen;
         try {
-            if (!lineage.isEmpty())
-                run.loop.forked(lineage::network, json.get(ALGORITHM_START).getAsInt());
+            chosen = withData(json, file, typed, saved.round());
+        } catch (IllegalArgumentException | UncheckedIOException missing) {
+            return ReadOnlyRun.of(saved, missing);
+        }
+        if (typed != null) Saved.requireSame(json, chosen, ExperimentText.of(chosen.unsaved()));
+        Setup setup = Migrations.accepted(json, chosen);
+        Lineage lineage = lineage(json, setup, saved);
+        EditedCode code = new EditedCode(setup, saved);
+        Optional<ChangedInputs> changed;
+        Runner run;
+        try {
+            // The first rounds are repeated before the run takes its own memory.
+            changed = otherData(json, setup, file).or(() -> code.byHash()
+                    .or(() -> code.inFirstRounds(lineage).map(RunFile::byNumbers))
+                    .map(how -> otherCode(file, how)));
+            run = new Runner(setup, RunNoise.resumed(setup, lineage, json, saved.round()), null, false);
+        } catch (IllegalArgumentException | UncheckedIOException refused) {
+            return ReadOnlyRun.of(saved, refused);
+        }
+        try {
+            return restored(run, saved, code, changed);
+        } catch (IllegalArgumentException unfit) {
+            if (changed.isEmpty()) throw unfit;
+            return ReadOnlyRun.of(
+                    saved, ChangedInputs.ended(file, changed.get().data(), "its saved state no longer fits"));
+        }
+    }
+
+    /** Gives a new run the state of its file, and freezes it if something has changed. A failure closes it. */
+    private static Runner restored(Runner run, Checkpoint saved, EditedCode code, Optional<ChangedInputs> known) {
+        Path file = saved.file();
+        JsonObject json = saved.experiment().getAsJsonObject();
+        try {
+            if (!run.lineage.isEmpty())
+                run.loop.forked(run.lineage::network, json.get(ALGORITHM_START).getAsInt());
             run.marks = Migrations.marks(json);
             run.revision = Math.min(run.revision, RunIdentity.revision(json));
+            Optional<ChangedInputs> changed = known.or(() -> {
+                run.loop.restore(saved);
+                return code.inSavedRound(run.loop, run.lineage).map(how -> otherCode(file, byNumbers(how)));
+            });
             if (changed.isEmpty()) {
-                run.loop.restore(checkpoint);
-                changed = code.inSavedRound(run.loop, lineage).map(how -> otherCode(file, byNumbers(how)));
-            }
-            if (changed.isPresent()) freeze(run, Saved.withLastMeasurement(checkpoint), changed.get());
-            else {
                 run.checkpointer.resumed(json, file);
                 run.warnTo(new WarningLog());
+            } else {
+                run.loop.restore(Saved.withLastMeasurement(saved));
+                run.freeze(changed.get(), json);
+                run.models.outlast(changed.get(), json, code.isSame());
             }
             return run;
         } catch (IOException e) {
@@ -156,11 +191,16 @@ final class RunFile {
         }
     }
 
+    /** Where a saved run has met corrected rules before. */
+    static List<Subject.Change> corrections(JsonObject json) {
+        return json.has(CORRECTIONS)
+                ? List.of(RunResult.GSON.fromJson(json.get(CORRECTIONS), Subject.Change[].class))
+                : List.of();
+    }
+
     /** The forks of a saved run, and where it has met corrected rules, which may be now. */
     private static Lineage lineage(JsonObject json, Setup setup, Checkpoint saved) {
-        List<Subject.Change> corrections = new ArrayList<>();
-        if (json.has(CORRECTIONS))
-            corrections.addAll(List.of(RunResult.GSON.fromJson(json.get(CORRECTIONS), Subject.Change[].class)));
+        List<Subject.Change> corrections = new ArrayList<>(corrections(json));
         Migrations.correctedRules(json, List.of(setup)).ifPresent(rules -> {
             corrections.add(new Subject.Change(saved.round(), Subject.Change.CORRECTED));
             Notice.TODAYS_RULES.print(
@@ -175,26 +215,18 @@ final class RunFile {
         if (RunInputs.areOf(saved, setup)) return Optional.empty();
         boolean spent = DataIdentity.isOwn(setup.learning())
                 && setup.training().trainWith().stream().anyMatch(GradientPrivacy.class::isInstance);
-        return Optional.of(new ChangedInputs(file, true, "other data", spent ? "its epsilon depends on them" : null));
+        return Optional.of(
+                spent
+                        ? ChangedInputs.ended(file, true, "its epsilon depends on them")
+                        : ChangedInputs.forked(file, true, "other data"));
     }
 
     private static ChangedInputs otherCode(Path file, String how) {
-        return new ChangedInputs(file, false, how, null);
+        return ChangedInputs.forked(file, false, how);
     }
 
     private static String byNumbers(String difference) {
         return "code that gives other numbers: " + difference;
-    }
-
-    private static void freeze(Runner run, Checkpoint saved, ChangedInputs changed) {
-        JsonObject json = saved.experiment().getAsJsonObject();
-        try {
-            run.loop.restore(saved);
-            run.freeze(changed, json);
-        } catch (IllegalArgumentException unfit) {
-            run.loop.restoreToRead(saved);
-            run.freeze(Change.of(changed, ChangedInputs::obstacle).to("its saved state no longer fits"), json);
-        }
     }
 
     private static UncheckedIOException unreadable(Path file, IOException e) {
@@ -204,15 +236,15 @@ final class RunFile {
     private static <T> T reading(Path saved, Supplier<T> read) {
         try {
             return read.get();
-        } catch (IllegalArgumentException | UncheckedIOException refused) { // the latter names a missing data file
+        } catch (IllegalArgumentException | UncheckedIOException refused) {
             throw refused;
         } catch (RuntimeException nonsense) {
             throw Checkpoint.damaged(saved, nonsense);
         }
     }
 
-    private static Setup resumed(JsonObject saved, Path file, Setup typed, int round) {
-        Saved.call(saved); // a file without one is damaged
+    /** The saved or the typed settings, whose data have been loaded with the reader of the saved run. */
+    private static Setup withData(JsonObject saved, Path file, Setup typed, int round) {
         UnaryOperator<Setup> withData = settings -> {
             Lineage forks = Saved.readForks(saved.get(RunIdentity.FORKS), saved, settings, round, READER);
             return RunInputs.restore(OldData.ofRun(forks.prepared(settings), saved), saved);
@@ -220,7 +252,7 @@ final class RunFile {
         Setup chosen = typed == null
                 ? Saved.read(saved, file, stored -> withData.apply(DataFiles.onThisSystem(stored)), READER)
                 : withData.apply(Migrations.asTypedFor(saved, typed));
-        if (typed != null) Saved.requireSame(saved, chosen, ExperimentText.of(chosen.unsaved()));
-        return Migrations.accepted(saved, chosen);
+        chosen.learning().checksum();
+        return chosen;
     }
 }

@@ -115,6 +115,8 @@ public final class RunGroup {
             labels = ForkText.labels(Arrays.stream(given)
                     .map(run -> run.runner.lineage.changes())
                     .toList());
+        if (Arrays.stream(given).anyMatch(run -> run.runner.savedCall != null))
+            labels = Arrays.stream(given).map(LiveRun::label).toList();
         for (LiveRun run : given) runs.put(unused(labels.get(runs.size()), runs), run);
         return new RunGroup(runs);
     }
@@ -390,7 +392,9 @@ public final class RunGroup {
                 && histories.values().stream()
                         .anyMatch(history -> history.metrics().contains(metric)))
             histories.values().removeIf(history -> !history.metrics().contains(metric));
-        return Curves.of(histories, metric, axis).from(Origin.text(Origin.OF_COMPARISONS, parts(), null));
+        Chart chart = Curves.of(histories, metric, axis);
+        boolean repeatable = runs.values().stream().allMatch(run -> run.runner.savedCall == null);
+        return repeatable ? chart.from(Origin.text(Origin.OF_COMPARISONS, parts(), null)) : chart;
     }
 
     private List<Origin.Part> parts() {

@@ -32,7 +32,7 @@ public final class Migrations {
             "grapevine.channel.DeprecatedTimes$LogNormal", "grapevine.channel.LogNormalTime",
             "grapevine.channel.DeprecatedTimes$Stragglers", "grapevine.channel.Stragglers");
 
-    private static final int SOURCE_HASHES = 6, FUNCTIONS_ALONE = 7; // the first revisions with them
+    static final int SOURCE_HASHES = 6, FUNCTIONS_ALONE = 7; // the first revisions with them
 
     private Migrations() {}
 

@@ -148,12 +148,13 @@ public final class OldKeys {
                 .filter(hash -> !hash.isEmpty());
     }
 
-    /** Whether a release has stored this hash for the code as it is now. */
-    public static boolean isHashOf(UserCode code, String hash) {
-        return statementHash(code)
-                .filter(hash::equals)
-                .or(() -> compiledHash(code).filter(hash::equals))
-                .isPresent();
+    /** Whether an earlier release has stored this hash for the code as it is now, in a run that this revision began. */
+    public static boolean isHashOf(UserCode code, String hash, int revision) {
+        return revision < Migrations.FUNCTIONS_ALONE
+                && statementHash(code)
+                        .filter(hash::equals)
+                        .or(() -> compiledHash(code).filter(hash::equals))
+                        .isPresent();
     }
 
     /** The hash that release 0.7.0 gave a user's code; empty if there is no code, or no hash. */

@@ -67,7 +67,7 @@ public record RunViews(Runner run, Object experiment) {
 
     /** Scores the mean model, or the algorithm's {@code predict} if that gives the same for all tested clients. */
     public ClassificationReport report(String call) {
-        run.requireSharedLayers(call);
+        run.models.requireSharedLayers(call);
         if (!ClientRun.hasOwnPrediction(run.setup.algorithm())) return report(call, Snapshot::meanModel);
         return report(call, now -> {
             Classifier task = (Classifier) now.task();
@@ -77,7 +77,7 @@ public record RunViews(Runner run, Object experiment) {
             float[][] first = task.probabilities(models.get(0));
             if (models.stream().skip(1).allMatch(other -> Arrays.deepEquals(first, task.probabilities(other))))
                 return models.get(0);
-            throw Runner.noCommonModel(call, "clients that predict differently");
+            throw RunModels.noCommonModel(call, "clients that predict differently");
         });
     }
 

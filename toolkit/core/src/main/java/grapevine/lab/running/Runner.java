@@ -8,17 +8,11 @@ import grapevine.base.Change;
 import grapevine.base.Notice;
 import grapevine.core.History;
 import grapevine.core.Metric;
-import grapevine.core.Schedule;
 import grapevine.core.Snapshot;
 import grapevine.core.gradients.PassTask;
 import grapevine.core.traits.ReceivedMessage;
 import grapevine.data.Dataset;
-import grapevine.inference.TrainedModel;
-import grapevine.inference.models.ModelDescription;
-import grapevine.inference.models.Predictor;
-import grapevine.inference.models.SpentPrivacy;
 import grapevine.lab.code.CodeHash;
-import grapevine.lab.code.Text;
 import grapevine.lab.formats.Corrections;
 import grapevine.lab.report.FailedTraining;
 import grapevine.lab.report.FinalNumbers;
@@ -41,24 +35,17 @@ import grapevine.machine.gpu.Devices;
 import grapevine.metrics.OwnTestScores;
 import grapevine.metrics.PersonalAccuracy;
 import grapevine.simulation.Simulation;
-import grapevine.simulation.clients.ClientRun;
-import grapevine.simulation.clients.ClientRun.TestedNetwork;
 import grapevine.simulation.local.PrivacyLedger;
 import grapevine.simulation.state.AlgorithmUsage;
-import grapevine.tasks.models.ModelTask;
-import grapevine.tasks.models.WholeModel;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The state behind a {@code Run}: its simulation, and what goes on with it through rounds and forks. Its run locks it. */
@@ -76,7 +63,7 @@ public final class Runner implements AutoCloseable {
     public final Checkpointer checkpointer;
     public JsonObject marks = new JsonObject(); // what its file says for opening it again
     public int revision = Corrections.REVISION; // the earliest that has computed some of its rounds
-    private final List<Supplier<ModelDescription>> describe; // the models that clients have in turn; none for a task
+    public final RunModels models;
     public final Optional<Dataset> dataset; // as it was when the run began
     public final RunInputs inputs;
     private final FailedTraining failedTraining;
@@ -84,10 +71,13 @@ public final class Runner implements AutoCloseable {
     private WarningLog optionWarnings; // null: nobody is told
     private final Set<AlgorithmUsage> examined = new HashSet<>(); // for those
     private Map<String, String> code;
-    private Optional<String> codeHash = Optional.empty();
+    private Optional<String> codeHash = Optional.empty(); // empty: whatever it is when it is asked for
 
     /** Whether own code is hashed before further rounds, for a file that may be saved later. */
     public boolean notesCode;
+
+    /** The calls that made a saved run, if the settings only stand in for its experiment; else null. */
+    public String savedCall;
 
     private ChangedInputs changedInputs; // null: none
     private Simulation<?> repeated; // a copy that has logged the last round; null: none
@@ -112,14 +102,10 @@ public final class Runner implements AutoCloseable {
         code = OwnCode.hashes(setup);
         notesCode = RunIdentity.hasOwnCode(setup);
         device = Devices.name(Devices.of(Engine.getEngine(setup.runsOn())));
-        describe = setup.learning() instanceof FromData from
-                ? IntStream.range(0, from.architectures())
-                        .mapToObj(i -> from.ofClient(i).description(setup.seed()))
-                        .toList()
-                : List.of();
         dataset = setup.learning() instanceof FromData from
                 ? Optional.of(from.source().forSeed(setup.seed()).load())
                 : Optional.empty();
+        models = new RunModels(this);
         inputs = new RunInputs(setup, dataset);
         checkpointer = new Checkpointer(setup, lineage, loop, data, this::copy);
         if (setup.checkpointEvery() == null) return;
@@ -155,7 +141,8 @@ public final class Runner implements AutoCloseable {
      * @param saved its file's settings, whose checksum and hashes its pictures name
      */
     public void freeze(ChangedInputs changed, JsonObject saved) {
-        if (changed.data()) data = saved.get(RunInputs.CHECKSUM).getAsString();
+        if (changed.data() && saved.has(RunInputs.CHECKSUM))
+            data = saved.get(RunInputs.CHECKSUM).getAsString();
         code = OwnCode.hashesIn(saved.get("chosen"));
         changedInputs = changed;
         loop.freeze(changed::refusal);
@@ -169,6 +156,22 @@ public final class Runner implements AutoCloseable {
         return best;
     }
 
+    /** Refuses a call if the settings only stand in for the experiment. */
+    public void requireExperiment(String call) {
+        if (savedCall != null) loop.requireUnfrozen(call);
+    }
+
+    /** Refuses a fork if the run's changed data or code allow none. */
+    public void requireForkable() {
+        if (changedInputs != null && !changedInputs.forks()) loop.requireUnfrozen("fork(change)");
+    }
+
+    /** The name of its file, if the settings only stand in for the experiment. */
+    public Optional<String> fileLabel() {
+        return Optional.ofNullable(savedCall)
+                .map(any -> changedInputs.file().getFileName().toString());
+    }
+
     /**
      * A run that goes on under other settings.
      *
@@ -178,9 +181,9 @@ public final class Runner implements AutoCloseable {
             Setup chosen, Function<Setup, Lineage.Fork> recorded, Consumer<String> notes, Consumer<String> warnings) {
         Setup next = chosen.preparedLike(setup);
         ForkRules.check(setup, next);
+        ForkRules.checkSchedule(setup, next, loop.round());
 
         Setup before = setup.unsaved(), after = next.unsaved();
-        if (changedInputs != null && changedInputs.obstacle() != null) loop.requireUnfrozen("fork(change)");
         boolean changed = changedInputs != null || !before.equals(after);
         Runner fork =
                 continuing(loop, next, changed ? lineage.then(marked(recorded.apply(after))) : lineage, changed, notes);
@@ -189,11 +192,6 @@ public final class Runner implements AutoCloseable {
         WarningLog log = new WarningLog(warnings, notes).after(optionWarnings());
         if (optionWarnings == null) log.skip(OptionWarnings.of(before, new ObservedRun(() -> loop, loop.usage())));
         fork.warnTo(log);
-        if (changed) log.print(OptionWarnings.ofFork(before, loop, after));
-        Schedule schedule = after.training().schedule();
-        if (!schedule.equals(before.training().schedule()) && schedule.factor(loop.round()) == 0)
-            warnings.accept(Text.of(schedule) + " gives the learning rate 0 in round " + loop.round()
-                    + ", since it counts from the start of the first run.");
         return fork;
     }
 
@@ -228,6 +226,11 @@ public final class Runner implements AutoCloseable {
         dropRepeated();
         if (!code.isEmpty()) code = OwnCode.hashes(setup);
         if (notesCode) codeHash = EditedCode.hash(setup);
+    }
+
+    /** Call it after rounds. Code that changes the variables which it reads has to find them as they are when it is saved. */
+    public void wentOn() {
+        if (codeHash.isPresent() && !codeHash.equals(EditedCode.hash(setup))) codeHash = Optional.empty();
     }
 
     /** The hashes of own records, as they were in the last rounds. */
@@ -349,81 +352,6 @@ public final class Runner implements AutoCloseable {
     private void dropRepeated() {
         if (repeated != null) repeated.close();
         repeated = null;
-    }
-
-    /** The mean model, or the one network with which the algorithm's {@code predict} tests all clients. */
-    public TrainedModel model() {
-        FromData from = fromData("model()");
-        requireSharedLayers("model()");
-        if (!ClientRun.hasOwnPrediction(setup.algorithm())) return trained(from, loop.meanModel(), OptionalInt.empty());
-        int[] clients = loop.read(RunViews::testedClients);
-        TestedNetwork first = tested("model()", clients[0]);
-        boolean ownStatistics = !first.atServer() && loop.task().statistics().local();
-        if (IntStream.of(clients)
-                .skip(1)
-                .anyMatch(i -> ownStatistics || !tested("model()", i).equals(first)))
-            throw noCommonModel("model()", "clients that predict differently");
-        return model(clients[0]);
-    }
-
-    /** The model with which a client is tested. */
-    public TrainedModel model(int client) {
-        FromData from = fromData("model(client)");
-        requireClient("model(client)", client);
-        TestedNetwork tested = tested("model(client)", client);
-        return trained(
-                from, tested.weights().array(), tested.atServer() ? OptionalInt.empty() : OptionalInt.of(client));
-    }
-
-    public TrainedModel personalModel(int client) {
-        FromData from = fromData("personalModel(client)");
-        requireClient("personalModel(client)", client);
-        return trained(from, loop.model(client), OptionalInt.of(client));
-    }
-
-    private FromData fromData(String call) {
-        if (setup.learning() instanceof FromData from) return from;
-        throw new IllegalArgumentException(call + " needs a run on data, got one on a task; models() has its numbers");
-    }
-
-    private TestedNetwork tested(String call, int client) {
-        return loop.testedNetwork(client)
-                .orElseThrow(() -> new IllegalArgumentException(call
-                        + " needs predictions that are the outputs of one copy of the experiment's model, got others from"
-                        + " the algorithm's predict; scores(client) follows these, and personalModel(client) is the"
-                        + " client's model() alone"));
-    }
-
-    private TrainedModel trained(FromData from, float[] row, OptionalInt client) {
-        ModelDescription description = Change.of(
-                        describe.get(client.orElse(0) % describe.size()).get(), ModelDescription::privacy)
-                .to(spent(from));
-        WholeModel model = ((ModelTask) loop.task()).whole(row, client);
-        Predictor predictor =
-                Predictor.of(description, from.ofClient(client.orElse(0)).blocks(description), model, setup.runsOn());
-        return new TrainedModel(from.shift() == null ? predictor.showing(dataset.orElseThrow()) : predictor);
-    }
-
-    /** Null unless the run is private and its noise is secret, which it is for a user's data. */
-    private SpentPrivacy spent(FromData from) {
-        return loop.privacy()
-                .filter(any -> from.isProtected())
-                .map(ledger -> new SpentPrivacy(
-                        Double.toString(ledger.worst()),
-                        ledger.delta(),
-                        ledger.why().stream().toList(),
-                        true))
-                .orElse(null);
-    }
-
-    void requireSharedLayers(String call) {
-        if (setup.training().keepsLayersLocal() && !setup.centralized())
-            throw noCommonModel(call, "clients with local layers");
-    }
-
-    static IllegalArgumentException noCommonModel(String call, String got) {
-        return new IllegalArgumentException(
-                call + " needs one model for all clients, got " + got + "; call " + call.replace("()", "(client)"));
     }
 
     public void requireClient(String call, int client) {

@@ -3,9 +3,14 @@ package grapevine.lab.setup;
 import grapevine.base.Records;
 import grapevine.channel.files.ClientOrder;
 import grapevine.core.GradientPrivacy;
+import grapevine.core.Schedule;
 import grapevine.data.privacy.Protection;
 import grapevine.graph.SamplingProtocol;
+import grapevine.lab.code.Text;
 import grapevine.privacy.accounting.NoisyAggregation;
+import grapevine.simulation.Simulation;
+import grapevine.simulation.plan.RoundNetwork;
+import grapevine.simulation.state.AlgorithmUsage;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -57,6 +62,30 @@ public final class ForkRules {
                     ForkRules::ofProtocol,
                     "the same graphs, channel, availability, timing and local steps if a protocol replaces the server,"
                             + " since its state follows from them");
+    }
+
+    /** Rejects a schedule whose learning rate is 0 from the round of the fork on. */
+    public static void checkSchedule(Setup before, Setup after, int round) {
+        Schedule schedule = after.training().schedule();
+        Records.require(
+                schedule.equals(before.training().schedule())
+                        || schedule.factor(round) != 0
+                        || schedule.factor(round + 1) != 0,
+                NEEDS + "a schedule that has not ended, got " + Text.of(schedule) + " in round " + round
+                        + "; it counts from the start of the first run");
+    }
+
+    /** Rejects a fork that would lose shares in transit. On a steady network, {@code delay(k)} has another rule for them. */
+    public static void checkShares(Simulation<?> run, Simulation<?> fork) {
+        RoundNetwork before = run.plan().network(), after = fork.plan().network();
+        int delay = after.channel().delay();
+        boolean otherRule = before.channel().staleness() + before.channel().patience() > 0
+                || (before.channel().delay() > 0 && !before.steady() && after.steady());
+        boolean loses = delay < before.channel().delay() || (delay > 0 && otherRule);
+        Records.require(
+                !loses || !run.usage().any(AlgorithmUsage.Sent::shares),
+                NEEDS + "a network that delivers the shares in transit, got a change that loses them under"
+                        + " delay(rounds); use staleness(rounds) before and after the fork");
     }
 
     private record Pair(Setup before, Setup after) {

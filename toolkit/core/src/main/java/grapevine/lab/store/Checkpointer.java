@@ -84,11 +84,12 @@ public final class Checkpointer {
     }
 
     private RunIdentity seen(RunIdentity saved) {
-        return saved.under(rules, hash -> isPresentCode(hash) ? code : hash);
+        return saved.under(rules, isPresentCode(saved) ? code : saved.code());
     }
 
-    private boolean isPresentCode(String hash) {
-        return hash.equals(code) || (ownCode && OldKeys.isHashOf(RunIdentity.userCode(setup), hash));
+    private boolean isPresentCode(RunIdentity saved) {
+        return saved.code().equals(code)
+                || (ownCode && OldKeys.isHashOf(RunIdentity.userCode(setup), saved.code(), saved.revision()));
     }
 
     /** The run has a state that does not follow from its experiment alone. */
@@ -101,7 +102,7 @@ public final class Checkpointer {
         RunIdentity then = RunIdentity.of(saved);
         start = then.start();
         probes.adopt(saved);
-        if (!isPresentCode(then.code()) || !DataIdentity.matches(then.data(), data)) branch();
+        if (!isPresentCode(then) || !DataIdentity.matches(then.data(), data)) branch();
         if (saving != null && Files.exists(saving.path()) && Files.isSameFile(saving.path(), file)) {
             store.adopt();
             keepForRerun(CheckpointSummary.callRoundsIn(saved));

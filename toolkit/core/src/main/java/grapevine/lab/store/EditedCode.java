@@ -24,7 +24,7 @@ public final class EditedCode {
     private final Setup setup;
     private final Checkpoint saved;
     private final JsonObject json;
-    private final boolean edited, inDoubt;
+    private final boolean differs, edited, inDoubt;
 
     /** Prepares the check of a saved run that goes on with these settings. */
     public EditedCode(Setup setup, Checkpoint saved) {
@@ -33,9 +33,9 @@ public final class EditedCode {
         json = saved.experiment().getAsJsonObject();
         String hash = RunIdentity.text(json, json.has(HASH) ? HASH : RunIdentity.CODE);
         String now = RunIdentity.code(setup).hash();
-        boolean differs = RunIdentity.hasOwnCode(setup)
+        differs = RunIdentity.hasOwnCode(setup)
                 && !hash.equals(now)
-                && !OldKeys.isHashOf(RunIdentity.userCode(setup), hash);
+                && !OldKeys.isHashOf(RunIdentity.userCode(setup), hash, RunIdentity.revision(json));
         boolean comparable = now != null
                 && !hash.isEmpty()
                 && !hash.equals(RunIdentity.UNKNOWN)
@@ -44,8 +44,14 @@ public final class EditedCode {
         inDoubt = differs && !comparable && !Migrations.measuredOtherwise(json, setup);
     }
 
+    /** Whether the run has no code of a user, or the same for certain. */
+    public boolean isSame() {
+        return !differs;
+    }
+
     /** What the hashes show, in words; empty if they show no edit. */
     public Optional<String> byHash() {
+        if (isSame()) return Optional.empty();
         List<String> records = OwnCode.edited(json.get("chosen"), setup).stream()
                 .filter(OwnCode.hashes(setup)::containsKey)
                 .toList();

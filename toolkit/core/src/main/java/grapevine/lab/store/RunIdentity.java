@@ -19,7 +19,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /**
@@ -131,10 +130,10 @@ public record RunIdentity(String settings, String code, String data, int revisio
      * The identity as another run sees it, to which all revisions are alike that have its rules as they are today.
      *
      * @param rules the version of the other's rules
-     * @param present gives the other's hash of its code for an earlier hash of the same code
+     * @param present the other's hash if it has the same code, and else this one's
      */
-    RunIdentity under(int rules, UnaryOperator<String> present) {
-        return new RunIdentity(settings, present.apply(code), data, Math.min(revision, rules), start);
+    RunIdentity under(int rules, String present) {
+        return new RunIdentity(settings, present, data, Math.min(revision, rules), start);
     }
 
     public static int revision(JsonObject saved) {

@@ -75,6 +75,14 @@ public final class Saved {
         return json.get("call").getAsString();
     }
 
+    /** The name of the algorithm's record. */
+    public static String algorithm(JsonObject json) {
+        return json.getAsJsonObject("chosen")
+                .getAsJsonObject("algorithm")
+                .get(NAME)
+                .getAsString();
+    }
+
     /** A saved run with the measurement of its last round, even if that was not due. */
     public static Checkpoint withLastMeasurement(Checkpoint saved) {
         Measurement last =

@@ -85,6 +85,11 @@ public final class SettingsJson {
         return new SettingsJson(call, remedy, own.withOlderVersions());
     }
 
+    /** Reads a stored graph. */
+    public Topology graph(JsonElement json) {
+        return (Topology) value(json, Topology.class, "topology", null);
+    }
+
     public static JsonElement element(Object value) {
         if (value instanceof Record made && !(made instanceof Given)) {
             JsonObject json = new JsonObject();

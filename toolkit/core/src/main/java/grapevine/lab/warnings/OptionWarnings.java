@@ -19,7 +19,6 @@ import grapevine.simulation.Simulation;
 import grapevine.simulation.state.AlgorithmUsage;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -118,19 +117,6 @@ public final class OptionWarnings {
         } finally {
             if (loop[0] != null) loop[0].close();
         }
-    }
-
-    /** The warnings that a change gets only because it is made in the middle of a run. */
-    public static List<String> ofFork(Setup before, Simulation<?> parent, Setup after) {
-        boolean sameNetwork = before.channel().equals(after.channel())
-                && before.availability().equals(after.availability())
-                && Objects.equals(before.graphs(), after.graphs());
-        boolean earlierRule = before.channel().delay() > 0
-                || (after.channel().delay() > 0
-                        && before.channel().staleness() + before.channel().patience() > 0);
-        if (sameNetwork || !earlierRule || !parent.usage().any(AlgorithmUsage.Sent::shares)) return List.of();
-        return List.of(
-                "This fork changes the network under delay(rounds), which can lose the shares in transit; staleness(rounds) keeps them.");
     }
 
     /** The call that sets one component of the availability. */

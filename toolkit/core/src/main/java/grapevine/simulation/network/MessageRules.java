@@ -107,10 +107,7 @@ public record MessageRules(RunPlan plan, MessageSpec spec, Merge merge, Optional
         if (!kinds().contains(MessageKind.SHARES) || !linear() || plan.served()) return Route.MODELS;
         boolean counted = kinds().contains(MessageKind.COUNTER);
         if (channel().delay() == 0) return counted ? Route.COUNTED_SHARES : Route.SHARES;
-        boolean steady = plan.mixing().constant()
-                && channel().reorder() == 0
-                && channel().compress() == null;
-        return counted && !steady ? Route.COUNTED_SHARES : Route.MODELS;
+        return counted && !plan.network().steady() ? Route.COUNTED_SHARES : Route.MODELS;
     }
 
     /** Whether the merge is A(t) + (W - I) A(t - k), the rule of {@code delay(k)}. Others take the current A(t). */

@@ -20,6 +20,7 @@ import grapevine.simulation.state.AlgorithmUsage;
 import grapevine.simulation.state.Rows;
 import java.nio.FloatBuffer;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +31,8 @@ import java.util.function.IntPredicate;
 
 /** What cards, tables, forks and repetitions read of a {@code Simulation} between two rounds. */
 public abstract class RunDetails {
+    /** The components of a saved state that are shown instead of the execution's; null: none. */
+    protected Map<String, Object> storedState;
 
     /** The rounds behind the simulation. */
     protected abstract Execution<?> execution();
@@ -118,10 +121,11 @@ public abstract class RunDetails {
     /** X, shape (n, d), as numbers. */
     public final double[][] models() {
         requireOpen();
-        Rows.requireOnHeap(
-                "models()", execution().state().models(), "model(client) gives one client's, and model() the mean");
+        NDArray X = storedState == null ? execution().state().models() : (NDArray) storedState.get("models");
+        Records.require(X != null, "models() needs the algorithm's code, got none; state() lists the saved arrays");
+        Rows.requireOnHeap("models()", X, "model(client) gives one client's, and model() the mean");
         try (NDManager scope = execution().newManager()) {
-            return rows(Rows.view(execution().state().models(), scope));
+            return rows(Rows.view(X, scope));
         }
     }
 
@@ -163,7 +167,8 @@ public abstract class RunDetails {
      */
     public final <T> T state(Function<Map<String, Object>, T> look) {
         requireOpen();
-        Map<String, Object> parts = Records.components(execution().state());
+        Map<String, Object> parts =
+                storedState == null ? Records.components(execution().state()) : new LinkedHashMap<>(storedState);
         if (execution().buffers().save() != null)
             parts.put("optimizerBuffers", execution().buffers().save());
         try (NDManager scope = execution().newManager()) {

@@ -1,17 +1,16 @@
 package grapevine.lab.store;
 
-import static grapevine.fixtures.Refusals.refused;
 import static grapevine.fixtures.StoredFiles.FORMAT_4;
 import static grapevine.fixtures.StoredFiles.file;
 import static grapevine.fixtures.StoredFiles.later;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import grapevine.Run;
 import grapevine.base.Records;
 import grapevine.base.stored.Added;
 import grapevine.base.stored.StoredComponents;
 import grapevine.fixtures.ForgedRuns;
+import grapevine.fixtures.Refusals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,8 +37,7 @@ class StoredRecordsTest {
     void aComponentOfALaterVersionIsRefusedByName(@TempDir Path folder) throws IOException {
         Path saved = Files.copy(file(FORMAT_4, "shards.run"), folder.resolve("later.run"));
         Path later = ForgedRuns.replaced(saved, "\"perClient\":2", "\"perClient\":2,\"shuffled\":true");
-        refused(
-                "Run.resume(path) needs an experiment that this version knows, got Shards.shuffled as its partition",
-                () -> Run.resume(later));
+        Refusals.assertOnlyOpens(
+                "needs an experiment that this version knows, got Shards.shuffled as its partition", later);
     }
 }
