@@ -25,12 +25,7 @@ record Peer(String name, String python, Path script) {
     /** One way to write a round with a library, and its time. */
     record Form(String name, TrialResult result) {
 
-        /** Reads a line of the script. */
-        static Form parse(String line) {
-            return parse(line, Double.NaN);
-        }
-
-        /** Reads a line of the script, for a form whose peak memory is known. */
+        /** Reads a line of the script, for a form with this peak memory; NaN if it is unknown. */
         static Form parse(String line, double mebibytes) {
             String[] fields = line.split("\t", -1);
             List<Double> blocks =

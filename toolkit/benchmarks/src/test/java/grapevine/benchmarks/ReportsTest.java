@@ -181,8 +181,8 @@ class ReportsTest {
     void aHeadlineRowNamesTheFastestFormAndGivesOurRatioToEach() {
         List<Peer.Form> forms = List.of(
                 new Peer.Form("JAX: other forms", TrialResult.failed("failed")),
-                Peer.Form.parse("PyTorch: plain loop\t8\t9\t7"),
-                Peer.Form.parse("JAX: scan\t4"));
+                Peer.Form.parse("PyTorch: plain loop\t8\t9\t7", Double.NaN),
+                Peer.Form.parse("JAX: scan\t4", Double.NaN));
         TextTable table = new TextTable(PeerReport.COLUMNS, PeerReport.rows(trial("row"), result(2, NONE), forms));
         assertEquals(
                 List.of("Grapevine: ring", "JAX: scan", "PyTorch: plain loop", "JAX: other forms"),

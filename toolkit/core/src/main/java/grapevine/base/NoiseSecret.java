@@ -4,8 +4,8 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.DSYNC;
 
-import grapevine.base.files.CacheFolder;
 import grapevine.base.files.FileAccess;
+import grapevine.base.files.UserCache;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -63,7 +63,7 @@ public final class NoiseSecret {
     /** The file of the user's secret; it may not exist yet. */
     public static Path file() {
         String named = System.getProperty(PROPERTY, System.getenv().getOrDefault(VARIABLE, ""));
-        return named.isBlank() ? CacheFolder.home().resolve(".grapevine").resolve("noise-secret") : Path.of(named);
+        return named.isBlank() ? UserCache.home().resolve(".grapevine").resolve("noise-secret") : Path.of(named);
     }
 
     /** Whether the user has a secret; unlike the other calls, this creates none. */

@@ -1,5 +1,7 @@
 package grapevine.graph;
 
+import static grapevine.base.Records.require;
+
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -64,10 +66,6 @@ public record ModestProtocol(
     /** Uses 2 aggregators that wait for 0.8 of the trainers, timeouts of 5 and 300, and 50 rounds of inactivity. */
     public ModestProtocol() {
         this(2, 0.8, 5, 300, 50);
-    }
-
-    private static void require(boolean holds, String message) {
-        if (!holds) throw new IllegalArgumentException(message);
     }
 
     /** A copy with this many aggregators per round. */

@@ -1,5 +1,7 @@
 package grapevine.graph;
 
+import static grapevine.base.Records.require;
+
 import grapevine.base.files.FileLabels;
 import grapevine.base.files.FileNames;
 import grapevine.base.stored.Added;
@@ -406,12 +408,6 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
         return neighbors.get(i).size();
     }
 
-    /** The clients that receive from client {@code i}; in undirected graphs, its neighbours. */
-    List<Integer> listeners(int i) {
-        requireClient("listeners", i);
-        return listeners().get(i);
-    }
-
     /** The fewest models merged in a round: a client's own and its neighbours', or those that a server gets. */
     public int fewest() {
         if (participants > 0) return participants;
@@ -609,7 +605,7 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
             throw new IllegalArgumentException(call + "(i) needs a client in 0 .. " + (clients() - 1) + ", got " + i);
     }
 
-    /** The listeners of all clients, in new lists. */
+    /** For each client, those who receive from it, in new lists. */
     List<List<Integer>> listeners() {
         List<List<Integer>> lists = new ArrayList<>();
         for (int i = 0; i < clients(); i++) lists.add(new ArrayList<>());
@@ -671,9 +667,5 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
                     lists.get(j).add(i);
                 }
         return new Topology(name, lists);
-    }
-
-    private static void require(boolean holds, String message) {
-        if (!holds) throw new IllegalArgumentException(message);
     }
 }

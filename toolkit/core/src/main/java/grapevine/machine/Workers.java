@@ -38,7 +38,7 @@ public final class Workers {
     /** If this fails, threads are slower now and then, nothing else. */
     private static void settle() {
         try {
-            Denormals.flush();
+            DenormalMode.flush();
         } catch (RuntimeException | LinkageError unavailable) {
             System.getLogger(Workers.class.getName()).log(System.Logger.Level.DEBUG, "denormals stay", unavailable);
         }

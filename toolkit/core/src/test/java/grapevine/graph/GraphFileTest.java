@@ -109,12 +109,14 @@ class GraphFileTest {
                         "g: line 1 is read as a header",
                         "g: links of a client to itself are left out",
                         "g: clients 0 .. 1 are the file's 1, 7"),
-                GraphFile.read(file("a b\n1 7\n7 7"), false).notes());
+                GraphFile.read(file("a b\n1 7\n7 7"), false, read -> read).notes());
         assertEquals(
-                List.of(), GraphFile.read(NETWORKX.resolve("grid.edges"), false).notes());
+                List.of(),
+                GraphFile.read(NETWORKX.resolve("grid.edges"), false, read -> read)
+                        .notes());
         for (String weighted : List.of("grid.graphml", "grid-named.edges", "grid-weighted.edges", "grid-pandas.csv"))
             assertTrue(
-                    GraphFile.read(NETWORKX.resolve(weighted), false)
+                    GraphFile.read(NETWORKX.resolve(weighted), false, read -> read)
                             .notes()
                             .toString()
                             .contains("weights"),

@@ -40,11 +40,13 @@ class GraphFormatsTest {
     }
 
     private List<List<Integer>> neighbors(String text) throws IOException {
-        return new Topology("read", GraphFile.read(file(text), false).neighbors()).neighbors();
+        return new Topology(
+                        "read", GraphFile.read(file(text), false, read -> read).neighbors())
+                .neighbors();
     }
 
     private String notes(String text) throws IOException {
-        return String.join("\n", GraphFile.read(file(text), false).notes());
+        return String.join("\n", GraphFile.read(file(text), false, read -> read).notes());
     }
 
     private static String pick(Random random, String... options) {
@@ -130,7 +132,7 @@ class GraphFormatsTest {
     void gmlNamesItsClientsByLabelsUnlessTheyRepeatAndKeepsDirections() throws IOException {
         String gml = "graph [ directed 1 node [ id 5 label \"%s\" ] node [ id 9 label \"B&auml;r &amp; Co\" ]"
                 + " edge [ source 5 target 9 ] ]";
-        NamedGraph graph = GraphFile.read(file(gml.formatted("Zug")), false);
+        NamedGraph graph = GraphFile.read(file(gml.formatted("Zug")), false, read -> read);
         assertEquals(List.of("Bär & Co", "Zug"), graph.names());
         assertEquals(List.of(List.of(1), List.of()), graph.neighbors());
         assertEquals(List.of("5", "9"), Topology.readNames(file(gml.formatted("B&#228;r &#38; Co"))));
@@ -183,7 +185,7 @@ class GraphFormatsTest {
         Path file = file(",c,a,b\nc,0.5,0.2,0.3\na,0.2,0.7,0.1\nb,0.3,0.1,0.6");
         assertHas(
                 "mixing(MixingMatrix.read(file)) uses its weights",
-                GraphFile.read(file, false).notes().toString());
+                GraphFile.read(file, false, read -> read).notes().toString());
         double[][] W = {{0.7, 0.1, 0.2}, {0.1, 0.6, 0.3}, {0.2, 0.3, 0.5}};
         assertArrayEquals(W, MixingMatrix.read(file).weights());
         try (Run run = Experiment.on(Topology.read(file))

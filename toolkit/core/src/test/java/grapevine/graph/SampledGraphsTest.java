@@ -93,8 +93,8 @@ class SampledGraphsTest {
     void inEpidemicLearningEachClientSendsToAsManyNeighboursAndAllAgree() {
         Topology torus = Topology.torus(3, 4), drawn = new EpidemicLearning(2).at(0, torus, new SplittableRandom(0));
         for (int i = 0; i < 12; i++) {
-            assertEquals(2, drawn.listeners(i).size());
-            assertTrue(torus.listeners(i).containsAll(drawn.listeners(i)));
+            assertEquals(2, drawn.listeners().get(i).size());
+            assertTrue(torus.listeners().get(i).containsAll(drawn.listeners().get(i)));
         }
         double[][] after = models(Experiment.on(torus).graphs(new EpidemicLearning(2)), 100);
         assertTrue(SmallTasks.farthest(after, after[0]) < 1e-9);

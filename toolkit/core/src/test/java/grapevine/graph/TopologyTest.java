@@ -52,7 +52,7 @@ class TopologyTest {
             assertFalse(neighbors.contains(i));
             assertEquals(neighbors.stream().sorted().distinct().toList(), neighbors);
             for (int j : neighbors) assertTrue(graph.neighbors(j).contains(i));
-            assertEquals(neighbors, graph.listeners(i));
+            assertEquals(neighbors, graph.listeners().get(i));
         }
         assertTrue(graph.symmetric());
         assertTrue(graph.connected());
@@ -80,7 +80,8 @@ class TopologyTest {
     void whoeverHearsAClientIsItsListener(Topology graph) {
         for (int i = 0; i < graph.clients(); i++)
             for (int j = 0; j < graph.clients(); j++)
-                assertEquals(graph.neighbors(i).contains(j), graph.listeners(j).contains(i));
+                assertEquals(
+                        graph.neighbors(i).contains(j), graph.listeners().get(j).contains(i));
         assertTrue(graph.connected());
     }
 
@@ -89,7 +90,7 @@ class TopologyTest {
         Topology ring = Topology.directedRing(5);
         assertEquals(5, ring.links());
         assertEquals(List.of(4), ring.neighbors(0)); // hears the client before it
-        assertEquals(List.of(1), ring.listeners(0)); // is heard by the one after it
+        assertEquals(List.of(1), ring.listeners().get(0)); // is heard by the one after it
         assertEquals(List.of(3, 4, 0, 1, 2), ring.distances(2));
         assertFalse(ring.symmetric());
         assertTrue(Topology.directedRing(2).symmetric());
@@ -97,7 +98,8 @@ class TopologyTest {
 
     @Test
     void aDirectedExponentialGraphReachesEveryoneInAFewLinks() {
-        assertEquals(List.of(1, 2, 4), Topology.directedExponential(8).listeners(0));
+        assertEquals(
+                List.of(1, 2, 4), Topology.directedExponential(8).listeners().get(0));
         assertEquals(3 * 8, Topology.directedExponential(8).links());
         assertEquals(List.of(3, 7, 9, 10), Topology.directedExponential(11).neighbors(0)); // those 8, 4, 2, 1 before
         for (int n : new int[] {2, 5, 8, 11, 16, 33})

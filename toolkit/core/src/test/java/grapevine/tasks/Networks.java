@@ -23,7 +23,7 @@ final class Networks {
 
     /** One client's gradient, shape (1, d), in the manager of the examples. */
     static NDArray gradient(Network network, NDArray row, NDArray examples, NDArray targets, long seed) {
-        try (Learning learning = network.learn()) {
+        try (Learning learning = network.learn(Integer.MAX_VALUE)) {
             Learning.Lessons one = (from, to) -> new Lesson(learning.scope(), row, examples, targets, seed);
             NDArray gradient = learning.rows(row, 1, one, OptionalDouble.empty());
             gradient.attach(examples.getManager());

@@ -153,7 +153,7 @@ class ProgramTest {
         NDArray models = manager.create(X, new Shape(clients, d)),
                 examples = manager.create(pixels, new Shape(clients * BATCH, 2, 14, 15));
         int together = network.together(clients) == 1 ? 1 : clients;
-        try (Learning learning = network.learn()) {
+        try (Learning learning = network.learn(Integer.MAX_VALUE)) {
             return learning.rows(
                             models,
                             together,

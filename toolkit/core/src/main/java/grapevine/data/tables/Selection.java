@@ -78,25 +78,6 @@ public record Selection(
                 false);
     }
 
-    /** All columns of a table without labels. */
-    public static Selection whole(Advice advice) {
-        return new Selection(
-                null,
-                List.of(),
-                List.of(),
-                List.of(),
-                Totals.ALL,
-                false,
-                false,
-                List.of(),
-                advice,
-                null,
-                Set.of(),
-                List.of(),
-                SettledDoubts.NONE,
-                false);
-    }
-
     /** Some columns of the table that has these options. */
     public static Selection of(TableOptions options, List<String> needed, List<String> optional, Advice advice) {
         return new Selection(

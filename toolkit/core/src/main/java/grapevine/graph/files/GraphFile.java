@@ -62,11 +62,6 @@ public final class GraphFile {
         }
     }
 
-    /** The graph itself. */
-    public static NamedGraph read(Path file, boolean directed) {
-        return read(file, directed, graph -> graph);
-    }
-
     private static NamedGraph read(CellFile file, NamedGraph graph, boolean directed) throws IOException {
         String text = Normalizer.normalize(file.text(), Normalizer.Form.NFC);
         if (GRAPHML.matcher(text).region(0, Math.min(HEAD, text.length())).lookingAt())

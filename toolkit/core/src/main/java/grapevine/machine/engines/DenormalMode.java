@@ -17,7 +17,10 @@ public final class DenormalMode {
 
     private DenormalMode() {}
 
-    /** From now on, this thread rounds them to zero. */
+    /**
+     * From now on, this thread and those that it starts round them to zero. They lie between zero and about 1e-38, take
+     * many times longer to compute with, and fill the gradients once the loss is near zero.
+     */
     public static void flush() {
         control(true);
     }

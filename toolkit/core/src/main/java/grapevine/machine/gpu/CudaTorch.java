@@ -3,7 +3,7 @@ package grapevine.machine.gpu;
 import ai.djl.util.Utils;
 import com.sun.jna.NativeLibrary;
 import com.sun.jna.Platform;
-import grapevine.base.files.CacheFolder;
+import grapevine.base.files.UserCache;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -83,7 +83,7 @@ record CudaTorch(Path folder, String first) {
 
     /** Looks where cuda_cache.py writes. Spark's workers have a temporary cache of engines, hence the second place. */
     private static Optional<Path> fetched(int capability) {
-        return Stream.of(Utils.getEngineCacheDir(), CacheFolder.of("djl"))
+        return Stream.of(Utils.getEngineCacheDir(), UserCache.folder("djl"))
                 .flatMap(cache -> Stream.of(CudaBuild.values())
                         .filter(build -> build.supports(capability))
                         .map(build ->

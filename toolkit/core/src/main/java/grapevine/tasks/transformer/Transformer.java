@@ -125,11 +125,6 @@ public final class Transformer extends AbstractBlock implements LanguageModel, F
         return new Shape[] {inputs[0].add(vocabulary())};
     }
 
-    /** Its sizes, which also encode the data. */
-    public TransformerSizes sizes() {
-        return sizes;
-    }
-
     @Override
     public int vocabulary() {
         return ByteSource.VOCABULARY;

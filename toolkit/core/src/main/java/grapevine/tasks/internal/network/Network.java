@@ -360,12 +360,7 @@ public final class Network implements AutoCloseable {
         return program;
     }
 
-    /** Starts computing gradients. Other threads may have to wait until it is closed. */
-    public Learning learn() {
-        return learn(Integer.MAX_VALUE);
-    }
-
-    /** The same with at most this many examples in one pass. */
+    /** Starts computing gradients, with at most this many examples in one pass. Other threads may have to wait until it is closed. */
     public Learning learn(int atOnce) {
         return new Learning(this, atOnce);
     }

@@ -3,6 +3,7 @@ package grapevine.peers.internal.run;
 import static grapevine.base.Records.require;
 
 import grapevine.core.GradientPrivacy;
+import grapevine.data.io.FileLocks;
 import grapevine.peers.internal.wire.PeerStopped;
 import grapevine.privacy.accounting.RenyiAccountant;
 import grapevine.simulation.Plan;
@@ -121,7 +122,7 @@ public final class SiteLedger {
     void charge(double rate) {
         if (limit == Double.POSITIVE_INFINITY) own = withGradient(rate);
         else
-            withFiles(() -> KeyLock.holding(files.keyLock(), () -> {
+            withFiles(() -> FileLocks.hold(files.keyLock(), "counts the privacy that this key has spent", () -> {
                 readOthers();
                 if (!allows(rate, 1)) throw new PeerStopped(PeerStopped.Reason.EPSILON_LIMIT, List.of());
                 keep(withGradient(rate));
@@ -158,7 +159,7 @@ public final class SiteLedger {
         own = written = spent;
     }
 
-    private void withFiles(KeyLock.Action action) {
+    private void withFiles(FileLocks.Work action) {
         try {
             action.run();
         } catch (IOException e) {

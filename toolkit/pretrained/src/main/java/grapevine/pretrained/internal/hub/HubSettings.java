@@ -1,7 +1,7 @@
 package grapevine.pretrained.internal.hub;
 
 import grapevine.base.Quoted;
-import grapevine.base.files.CacheFolder;
+import grapevine.base.files.UserCache;
 import grapevine.data.DataFolder;
 import grapevine.data.io.HubEndpoint;
 import grapevine.data.io.Reading;
@@ -49,13 +49,13 @@ public final class HubSettings {
     private Optional<Path> path(String... names) {
         return variable(names)
                 .map(path -> path.equals("~") || path.startsWith("~/")
-                        ? Path.of(CacheFolder.home().toString(), path.substring(1))
+                        ? Path.of(UserCache.home().toString(), path.substring(1))
                         : Path.of(path));
     }
 
     private Path home() {
         return path("HF_HOME").orElseGet(() -> path("XDG_CACHE_HOME")
-                .orElseGet(() -> CacheFolder.home().resolve(".cache"))
+                .orElseGet(() -> UserCache.home().resolve(".cache"))
                 .resolve("huggingface"));
     }
 

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class CacheFolderTest {
+class UserCacheTest {
     @TempDir
     Path top;
 
@@ -17,7 +17,7 @@ class CacheFolderTest {
         private Print() {}
 
         public static void main(String[] none) {
-            System.out.print(CacheFolder.of("djl"));
+            System.out.print(UserCache.folder("djl"));
         }
     }
 
