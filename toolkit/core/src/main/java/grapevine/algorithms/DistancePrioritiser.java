@@ -2,6 +2,7 @@ package grapevine.algorithms;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.ArrayMath;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -43,7 +44,7 @@ public record DistancePrioritiser(int layers, double exploration) {
         int r = received.size();
         if (r <= layers) return IntStream.range(0, r).toArray();
         double[] distance = received.stream()
-                .mapToDouble(other -> squaredDistance(own, other))
+                .mapToDouble(other -> ArrayMath.squaredDistance(own, other))
                 .toArray();
         List<Integer> nearestFirst = IntStream.range(0, r)
                 .boxed()
@@ -59,11 +60,5 @@ public record DistancePrioritiser(int layers, double exploration) {
                 chosen.add(left.remove(/* index */ random.nextInt(left.size())));
         }
         return chosen.build().sorted().toArray();
-    }
-
-    private static double squaredDistance(double[] a, double[] b) {
-        double sum = 0;
-        for (int c = 0; c < a.length; c++) sum += (a[c] - b[c]) * (a[c] - b[c]);
-        return sum;
     }
 }

@@ -8,6 +8,7 @@ import ai.djl.ndarray.index.NDIndex;
 import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import grapevine.algorithms.internal.LastLayer;
+import grapevine.base.ArrayMath;
 import grapevine.base.Records;
 import grapevine.base.stored.Added;
 import grapevine.core.Algorithm;
@@ -161,26 +162,16 @@ public record FedGela(
         double[][] P = new double[classes][units];
         for (int a = 0; a < classes; a++) {
             for (int u = 0; u < units; u++) P[a][u] = random.nextGaussian();
-            for (int b = 0; b < a; b++) add(P[a], P[b], -dot(P[a], P[b]));
-            double length = Math.sqrt(dot(P[a], P[a]));
+            for (int b = 0; b < a; b++) ArrayMath.add(P[a], -ArrayMath.dot(P[a], P[b]), P[b]);
+            double length = Math.sqrt(ArrayMath.dot(P[a], P[a]));
             for (int u = 0; u < units; u++) P[a][u] /= length;
         }
         double[] mean = new double[units];
-        for (double[] row : P) add(mean, row, 1.0 / classes);
+        for (double[] row : P) ArrayMath.add(mean, 1.0 / classes, row);
         for (double[] row : P) {
-            add(row, mean, -1);
+            ArrayMath.add(row, -1, mean);
             for (int u = 0; u < units; u++) row[u] *= Math.sqrt(classes / (classes - 1.0)) / temperature;
         }
         return P;
-    }
-
-    private static double dot(double[] a, double[] b) {
-        double sum = 0;
-        for (int k = 0; k < a.length; k++) sum += a[k] * b[k];
-        return sum;
-    }
-
-    private static void add(double[] to, double[] what, double times) {
-        for (int k = 0; k < to.length; k++) to[k] += times * what[k];
     }
 }

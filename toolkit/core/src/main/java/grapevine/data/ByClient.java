@@ -1,5 +1,6 @@
 package grapevine.data;
 
+import grapevine.base.ArrayMath;
 import grapevine.base.Records;
 import grapevine.data.privacy.RowWise;
 import java.util.Arrays;
@@ -29,7 +30,7 @@ public record ByClient() implements Partition, RowWise {
                 "ByClient() needs data that name their clients, got " + dataset.name()
                         + "; use new Csv(file, label).clients(column), new ImageFolder(folder).clients(true), or"
                         + " partition(new Iid())");
-        int[] counts = counts(dataset.train().subjects(), names.size());
+        int[] counts = ArrayMath.counts(dataset.train().subjects(), names.size());
         for (int i = 0; i < counts.length; i++)
             if (counts[i] == 0)
                 throw new IllegalArgumentException("ByClient() needs a training example for every client, got none for "
@@ -53,16 +54,11 @@ public record ByClient() implements Partition, RowWise {
         Records.require(
                 Arrays.stream(sizes).allMatch(size -> Math.abs(size - sizes[0]) <= 1),
                 "ByClient() needs the client sizes of the data, got others; leave imbalance(beta) out");
-        List<int[]> shares =
-                Arrays.stream(counts(labels, clients)).mapToObj(int[]::new).toList();
+        List<int[]> shares = Arrays.stream(ArrayMath.counts(labels, clients))
+                .mapToObj(int[]::new)
+                .toList();
         int[] filled = new int[clients];
         for (int k = 0; k < labels.length; k++) shares.get(labels[k])[filled[labels[k]]++] = k;
         return shares;
-    }
-
-    private static int[] counts(int[] subjects, int clients) {
-        int[] counts = new int[clients];
-        for (int subject : subjects) counts[subject]++;
-        return counts;
     }
 }

@@ -1,6 +1,6 @@
 package grapevine.data;
 
-import java.util.Arrays;
+import grapevine.base.ArrayMath;
 import java.util.random.RandomGenerator;
 
 /**
@@ -22,10 +22,6 @@ public record DirichletSizes(double beta) implements Imbalance {
 
     @Override
     public double[] shares(int clients, RandomGenerator random) {
-        double[] logs = Dirichlet.logs(beta, clients, random);
-        double most = Arrays.stream(logs).max().orElseThrow();
-        double[] sizes = Arrays.stream(logs).map(log -> Math.exp(log - most)).toArray();
-        double sum = Arrays.stream(sizes).sum();
-        return Arrays.stream(sizes).map(size -> size / sum).toArray();
+        return ArrayMath.softmax(Dirichlet.logs(beta, clients, random));
     }
 }

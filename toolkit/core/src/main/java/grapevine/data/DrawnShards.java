@@ -1,9 +1,9 @@
 package grapevine.data;
 
+import grapevine.base.ArrayMath;
 import grapevine.base.Records;
 import grapevine.data.sampling.Pools;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
@@ -37,11 +37,7 @@ public record DrawnShards(Source source, int drawn, int shards, long seed) imple
                 shards <= labels.length,
                 "DrawnShards(source, drawn, shards, seed) needs an example for each shard, got " + shards
                         + " shards for the " + labels.length + " training examples of " + all.name());
-        int[] sorted = IntStream.range(0, labels.length)
-                .boxed()
-                .sorted(Comparator.comparingInt(k -> labels[k]))
-                .mapToInt(k -> k)
-                .toArray();
+        int[] sorted = ArrayMath.sortedBy(IntStream.range(0, labels.length), k -> labels[k]);
         int[] kept = Arrays.stream(Pools.order(shards, new SplittableRandom(seed)), 0, drawn)
                 .flatMap(shard -> Arrays.stream(sorted, start(shard, sorted.length), start(shard + 1, sorted.length)))
                 .sorted()

@@ -1,9 +1,9 @@
 package grapevine.graph;
 
+import grapevine.base.ArrayMath;
 import grapevine.base.Shares;
 import grapevine.graph.files.DrawsOnline;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.IntPredicate;
@@ -74,11 +74,7 @@ public record EasyClientsFirst(List<Double> scores, double start, int rounds) im
     public Topology at(int t, Topology whole, IntPredicate there, RandomGenerator random) {
         int n = whole.clients();
         double share = Math.min(1, start + (1 - start) * t / rounds); // (1)
-        int[] ranked = IntStream.range(0, n)
-                .boxed()
-                .sorted(Comparator.comparingDouble(i -> -scores.get(i)))
-                .mapToInt(i -> i)
-                .toArray();
+        int[] ranked = ArrayMath.sortedBy(IntStream.range(0, n), i -> -scores.get(i));
         int[] easiest = Arrays.stream(ranked).filter(there).toArray();
         int taken = Math.min(whole.participants(), easiest.length);
         if (taken == 0) return Topology.served(n);

@@ -1,5 +1,6 @@
 package grapevine.graph;
 
+import grapevine.base.ArrayMath;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
@@ -71,7 +72,7 @@ public record GossipTheory(MixingMatrix mixing, double[][] curvature, double[][]
                     length,
                     row.length);
         }
-        return Arrays.stream(rows).map(double[]::clone).toArray(double[][]::new);
+        return ArrayMath.copy(rows);
     }
 
     /** (2): the factor by which the error eventually falls in each round. */

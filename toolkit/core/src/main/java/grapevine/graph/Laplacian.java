@@ -1,5 +1,6 @@
 package grapevine.graph;
 
+import grapevine.base.ArrayMath;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Objects;
@@ -83,7 +84,7 @@ final class Laplacian {
                         weights[j][i]);
             }
         }
-        return Arrays.stream(weights).map(double[]::clone).toArray(double[][]::new);
+        return ArrayMath.copy(weights);
     }
 
     private static void require(boolean holds, String theory, String message, Object... values) {

@@ -1,7 +1,7 @@
 package grapevine.graph;
 
+import grapevine.base.ArrayMath;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
@@ -16,12 +16,7 @@ final class SystematicSampling {
      * @param p numbers >= 0, at least k of them > 0
      */
     static int[] draw(double[] p, int k, RandomGenerator random) {
-        int[] order = IntStream.range(0, p.length)
-                .filter(i -> p[i] > 0)
-                .boxed()
-                .sorted(Comparator.comparingDouble(i -> -p[i]))
-                .mapToInt(i -> i)
-                .toArray();
+        int[] order = ArrayMath.sortedBy(IntStream.range(0, p.length).filter(i -> p[i] > 0), i -> -p[i]);
         double[] rest = new double[order.length + 1]; // the sum of the numbers from each place on
         for (int at = order.length - 1; at >= 0; at--) rest[at] = rest[at + 1] + p[order[at]];
         int certain = 0;

@@ -3,6 +3,7 @@ package grapevine.metrics;
 import static grapevine.base.Records.require;
 
 import ai.djl.ndarray.NDArray;
+import grapevine.base.ArrayMath;
 import grapevine.base.Quoted;
 import grapevine.core.Classifier;
 import grapevine.core.measures.RocCurve;
@@ -99,10 +100,7 @@ public final class ClassificationReport {
     }
 
     static double[][] probabilities(Classifier task, NDArray model) {
-        return Arrays.stream(task.probabilities(model))
-                .map(row ->
-                        IntStream.range(0, row.length).mapToDouble(c -> row[c]).toArray())
-                .toArray(double[][]::new);
+        return Arrays.stream(task.probabilities(model)).map(ArrayMath::doubles).toArray(double[][]::new);
     }
 
     private static void check(List<String> classes, int[] labels, double[][] probabilities) {

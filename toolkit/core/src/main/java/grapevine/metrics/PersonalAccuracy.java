@@ -2,6 +2,7 @@ package grapevine.metrics;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.index.NDIndex;
+import grapevine.base.ArrayMath;
 import grapevine.core.Classifier;
 import grapevine.core.Metric;
 import grapevine.core.Snapshot;
@@ -63,7 +64,7 @@ public record PersonalAccuracy() implements Metric {
         float[][] p = task.probabilities(model);
         for (int e = 0; e < labels.length; e++) {
             tested[labels[e]]++;
-            if (likeliest(p[e]) == labels[e]) right[labels[e]]++;
+            if (ArrayMath.argMax(ArrayMath.doubles(p[e])) == labels[e]) right[labels[e]]++;
         }
         Arrays.setAll(right, c -> tested[c] > 0 ? right[c] / tested[c] : 0);
         return right;
@@ -74,11 +75,5 @@ public record PersonalAccuracy() implements Metric {
         double score = 0;
         for (int c = 0; c < own.length; c++) score += recalls[c] * own[c] / all; // (1)
         return score;
-    }
-
-    private static int likeliest(float... p) {
-        int best = 0;
-        for (int c = 1; c < p.length; c++) if (p[c] > p[best]) best = c;
-        return best;
     }
 }

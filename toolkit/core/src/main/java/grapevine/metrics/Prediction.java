@@ -1,5 +1,6 @@
 package grapevine.metrics;
 
+import grapevine.base.ArrayMath;
 import grapevine.core.text.NumberText;
 import java.util.Arrays;
 import java.util.Objects;
@@ -52,7 +53,7 @@ public record Prediction(double[][] probabilities, double[] expectedEntropy, int
                         "Prediction.of(models, model, labels) needs probabilities for each of " + labels.length
                                 + " labels, got " + (said == null ? null : said.length + " rows, or null in one"));
             for (int x = 0; x < labels.length; x++) {
-                double[] p = doubles(said[x]);
+                double[] p = ArrayMath.doubles(said[x]);
                 if (s == 0) mean[x] = new double[p.length];
                 for (int c = 0; c < p.length; c++) mean[x][c] += p[c] / models;
                 entropy[x] += entropy(p) / models;
@@ -201,20 +202,11 @@ public record Prediction(double[][] probabilities, double[] expectedEntropy, int
     }
 
     private int likeliest(int example) {
-        double[] p = probabilities[example];
-        int best = 0;
-        for (int c = 1; c < p.length; c++) if (p[c] > p[best]) best = c;
-        return best;
+        return ArrayMath.argMax(probabilities[example]);
     }
 
     private static double entropy(double... p) {
         return -Arrays.stream(p).filter(q -> q > 0).map(q -> q * Math.log(q)).sum();
-    }
-
-    private static double[] doubles(float... p) {
-        double[] wide = new double[p.length];
-        for (int c = 0; c < p.length; c++) wide[c] = p[c];
-        return wide;
     }
 
     /** The number of examples, the accuracy, the loss and the entropy. */

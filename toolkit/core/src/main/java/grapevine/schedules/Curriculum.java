@@ -5,12 +5,12 @@ import static grapevine.base.Records.require;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.DataType;
+import grapevine.base.ArrayMath;
 import grapevine.core.Batch;
 import grapevine.core.RandomStreams;
 import grapevine.core.Schedule;
 import grapevine.core.Task;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.stream.IntStream;
 
 /**
@@ -89,11 +89,7 @@ public record Curriculum(Order order, double start, int rounds, int teaching, Sc
         double[][] difficulty = order == Order.RANDOM ? random(task, streams) : losses(task, manager, streams); // (1)
         int sign = order == Order.HARD_FIRST ? -1 : 1;
         return Arrays.stream(difficulty)
-                .map(own -> IntStream.range(0, own.length)
-                        .boxed()
-                        .sorted(Comparator.comparingDouble(k -> sign * own[k]))
-                        .mapToInt(k -> k)
-                        .toArray())
+                .map(own -> ArrayMath.sortedBy(IntStream.range(0, own.length), k -> sign * own[k]))
                 .toArray(int[][]::new);
     }
 

@@ -1,5 +1,6 @@
 package grapevine.tasks;
 
+import grapevine.base.ArrayMath;
 import grapevine.base.stored.Persistent;
 import java.util.Arrays;
 import org.ejml.data.DMatrixRMaj;
@@ -24,7 +25,7 @@ record Covariance(double[][] rows) {
         if (!fits || !positive(rows))
             throw new IllegalArgumentException(
                     call + " needs a symmetric, positive definite covariance, got " + Arrays.deepToString(rows));
-        return new Covariance(Arrays.stream(rows).map(double[]::clone).toArray(double[][]::new));
+        return new Covariance(ArrayMath.copy(rows));
     }
 
     private static boolean positive(double[][] rows) {

@@ -2,6 +2,7 @@ package grapevine.tasks;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.ArrayMath;
 import grapevine.base.stored.Persistent;
 import java.util.Arrays;
 import java.util.Objects;
@@ -39,9 +40,7 @@ record GaussianPoints(double[][][] points, Covariance covariance) {
                 for (double x : point) require(Double.isFinite(x), needs + "finite points, got " + x);
             }
         }
-        double[][][] copy = Arrays.stream(points)
-                .map(own -> Arrays.stream(own).map(double[]::clone).toArray(double[][]::new))
-                .toArray(double[][][]::new);
+        double[][][] copy = Arrays.stream(points).map(ArrayMath::copy).toArray(double[][][]::new);
         return new GaussianPoints(copy, S);
     }
 
@@ -124,8 +123,7 @@ record GaussianPoints(double[][][] points, Covariance covariance) {
 
     /** Whether the positions cover all points of the client equally often. */
     boolean whole(int client, int... positions) {
-        int[] counts = new int[points[client].length];
-        for (int at : positions) counts[at]++;
+        int[] counts = ArrayMath.counts(positions, points[client].length);
         return Arrays.stream(counts).allMatch(count -> count * counts.length == positions.length);
     }
 }

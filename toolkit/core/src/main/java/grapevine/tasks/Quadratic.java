@@ -4,6 +4,7 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
+import grapevine.base.ArrayMath;
 import grapevine.core.Batch;
 import grapevine.core.Engines;
 import grapevine.core.Layout;
@@ -46,8 +47,8 @@ public record Quadratic(double[][] curvature, double[][] center, double[] optimu
             for (double c : curvature[i]) require(c >= 0 && Double.isFinite(c), "curvature >= 0, got " + c);
             for (double c : center[i]) require(Double.isFinite(c), "finite centers, got " + c);
         }
-        curvature = copy(curvature);
-        center = copy(center);
+        curvature = ArrayMath.copy(curvature);
+        center = ArrayMath.copy(center);
         optimum = new double[center[0].length];
         for (int k = 0; k < optimum.length; k++) {
             double top = 0, bottom = 0;
@@ -172,17 +173,13 @@ public record Quadratic(double[][] curvature, double[][] center, double[] optimu
     /** A copy of the numbers. */
     @Override
     public double[][] curvature() {
-        return copy(curvature);
+        return ArrayMath.copy(curvature);
     }
 
     /** A copy of the numbers. */
     @Override
     public double[][] center() {
-        return copy(center);
-    }
-
-    private static double[][] copy(double[][] rows) {
-        return Arrays.stream(rows).map(double[]::clone).toArray(double[][]::new);
+        return ArrayMath.copy(center);
     }
 
     private static void require(boolean holds, String message) {

@@ -3,14 +3,12 @@ package grapevine.tasks;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
-import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Activation;
 import ai.djl.nn.Block;
 import ai.djl.nn.Blocks;
 import ai.djl.nn.ParallelBlock;
 import ai.djl.nn.Parameter;
 import ai.djl.nn.SequentialBlock;
-import ai.djl.nn.convolutional.Conv2d;
 import ai.djl.training.initializer.ConstantInitializer;
 import grapevine.tasks.blocks.MaxPool;
 import java.util.Arrays;
@@ -73,7 +71,7 @@ final class UNet {
         float[] weights = new float[width];
         for (int c = 0; c < width; c++) weights[c] = c < positive ? size : -size;
         float bias = (float) ((width - 2 * positive) * size * MEAN_OF_RELU);
-        Block head = conv(1, 1, true);
+        Block head = Models.conv(1, 1, 1, 0, true);
         head.setInitializer((manager, shape, type) -> manager.create(weights, shape), Parameter.Type.WEIGHT);
         head.setInitializer(new ConstantInitializer(bias), Parameter.Type.BIAS);
         return head;
@@ -96,7 +94,9 @@ final class UNet {
 
     private static SequentialBlock twice(SequentialBlock block, int width) {
         for (int i = 0; i < 2; i++) // (3)
-        block.add(conv(width, 3, false)).add(Models.groupNorm(groups(width))).add(Activation::relu);
+        block.add(Models.conv(width, 3, 1, 1, false))
+                    .add(Models.groupNorm(groups(width)))
+                    .add(Activation::relu);
         return block;
     }
 
@@ -107,21 +107,14 @@ final class UNet {
         return groups;
     }
 
-    private static Block conv(int channels, int kernel, boolean bias) {
-        return Conv2d.builder()
-                .setKernelShape(new Shape(kernel, kernel))
-                .optPadding(new Shape(kernel / 2, kernel / 2))
-                .optBias(bias)
-                .setFilters(channels)
-                .build();
-    }
-
     /**
      * Equivalent to a transposed convolution, which DJL cannot run on PyTorch: 4w channels become w channels of 2x2
      * pixels.
      */
     private static Block up(int channels) {
-        return new SequentialBlock().add(conv(4 * channels, 1, false)).add(UNet::spread);
+        return new SequentialBlock()
+                .add(Models.conv(4 * channels, 1, 1, 0, false))
+                .add(UNet::spread);
     }
 
     static NDList spread(NDList pixels) {

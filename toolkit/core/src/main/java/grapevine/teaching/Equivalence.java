@@ -1,5 +1,6 @@
 package grapevine.teaching;
 
+import grapevine.base.ArrayMath;
 import grapevine.core.Algorithm;
 import grapevine.core.Measurement;
 import grapevine.core.Task;
@@ -84,9 +85,7 @@ record Equivalence(Scenario scenario) {
         values.put(
                 "models",
                 Arrays.stream(run.models()).flatMapToDouble(Arrays::stream).toArray());
-        values.put(
-                "tested model",
-                IntStream.range(0, tested.length).mapToDouble(k -> tested[k]).toArray());
+        values.put("tested model", ArrayMath.doubles(tested));
         now.values().forEach((name, numbers) -> values.put(METRIC + name, numbers));
         values.put("bytes", new double[] {(double) now.bytes()});
         values.put("messages", new double[] {(double) now.messages()});

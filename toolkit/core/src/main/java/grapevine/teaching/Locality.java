@@ -2,6 +2,7 @@ package grapevine.teaching;
 
 import static grapevine.teaching.Trial.N;
 
+import grapevine.core.text.NumberText;
 import grapevine.graph.Topology;
 import grapevine.schedules.ConstantRate;
 import grapevine.simulation.Plan;
@@ -49,8 +50,10 @@ final class Locality {
         int told = told(trial::plan, 1, i -> i == N / 2, i -> distances.get(i) > exchanges);
         return told < 0
                 ? null
-                : trial.scene() + ". After one round with " + count(exchanges, "exchange") + ", the model of client "
-                        + told + " depends on client " + N / 2 + ", which is " + count(distances.get(told), "link")
+                : trial.scene() + ". After one round with " + NumberText.count(exchanges, "exchange")
+                        + ", the model of client "
+                        + told + " depends on client " + N / 2 + ", which is "
+                        + NumberText.count(distances.get(told), "link")
                         + " away." + ADVICE;
     }
 
@@ -107,9 +110,5 @@ final class Locality {
             center[i] = otherCenter[i];
         });
         return new Bowls(start, center, 1);
-    }
-
-    private static String count(long number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
     }
 }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Experiment;
-import grapevine.data.sampling.RandomSplit;
+import grapevine.base.ArrayMath;
 import grapevine.fixtures.NpzFiles;
 import grapevine.lab.migration.OldReaders;
 import java.io.IOException;
@@ -106,8 +106,8 @@ class RandomTestRowsTest {
     }
 
     private static void assertFifths(Dataset data) {
-        int[] train = RandomSplit.sizes(data.train().subjects()),
-                test = Arrays.copyOf(RandomSplit.sizes(data.test().subjects()), train.length);
+        int[] train = ArrayMath.counts(data.train().subjects()),
+                test = Arrays.copyOf(ArrayMath.counts(data.test().subjects()), train.length);
         assertArrayEquals(
                 IntStream.range(0, train.length)
                         .map(site -> (train[site] + test[site]) / 5)

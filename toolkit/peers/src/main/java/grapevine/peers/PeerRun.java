@@ -3,6 +3,7 @@ package grapevine.peers;
 import static grapevine.base.Records.require;
 
 import grapevine.Run;
+import grapevine.base.ArrayMath;
 import grapevine.base.Notice;
 import grapevine.charts.Chart;
 import grapevine.charts.Curves;
@@ -16,7 +17,6 @@ import grapevine.inference.TrainedModel;
 import grapevine.peers.internal.wire.Tally;
 import grapevine.peers.internal.wire.Tally.Count;
 import grapevine.simulation.Simulation;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -113,7 +113,7 @@ public final class PeerRun implements Drawable {
 
     /** A row for each peer; at a site, its own alone. */
     public double[][] models() {
-        return Arrays.stream(ending.models).map(double[]::clone).toArray(double[][]::new);
+        return ArrayMath.copy(ending.models);
     }
 
     /**

@@ -2,6 +2,7 @@ package grapevine.pretrained;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.ArrayMath;
 import grapevine.pretrained.internal.encoders.CachedModel;
 import grapevine.pretrained.internal.encoders.SentenceEncoder;
 import grapevine.pretrained.internal.files.Architecture;
@@ -51,10 +52,7 @@ public final class TextEmbedding implements Function<String, double[]> {
     @Override
     public double[] apply(String text) {
         require(text != null, "apply(text) needs a text, got null");
-        float[] stored = vectors.of(List.of(text));
-        double[] vector = new double[stored.length];
-        for (int k = 0; k < vector.length; k++) vector[k] = stored[k];
-        return vector;
+        return ArrayMath.doubles(vectors.of(List.of(text)));
     }
 
     /** The call that makes it. */

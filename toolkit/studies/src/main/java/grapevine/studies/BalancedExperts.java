@@ -3,6 +3,7 @@ package grapevine.studies;
 import static grapevine.base.Records.require;
 
 import ai.djl.nn.Block;
+import grapevine.base.ArrayMath;
 import grapevine.core.Engines;
 import grapevine.core.History;
 import grapevine.core.measures.MetricTable;
@@ -84,7 +85,7 @@ public final class BalancedExperts {
 
     /** What is added to each expert's affinity when experts are chosen. */
     public double[] biases() {
-        return IntStream.range(0, biases.length).mapToDouble(k -> biases[k]).toArray();
+        return ArrayMath.doubles(biases);
     }
 
     /**

@@ -1,8 +1,8 @@
 package grapevine.studies;
 
+import static grapevine.base.ArrayMath.dot;
 import static grapevine.base.Records.require;
 import static grapevine.studies.internal.DoubleVectors.checked;
-import static grapevine.studies.internal.DoubleVectors.dot;
 
 import grapevine.data.Samples;
 import grapevine.studies.internal.online.LogisticLoss;

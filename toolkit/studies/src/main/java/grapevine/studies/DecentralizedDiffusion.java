@@ -2,6 +2,7 @@ package grapevine.studies;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.ArrayMath;
 import grapevine.base.Change;
 import grapevine.core.History;
 import grapevine.core.Measurement;
@@ -159,7 +160,7 @@ public record DecentralizedDiffusion(
 
     private static double distances(double[][] a, double[][] b) {
         double sum = 0;
-        for (double[] p : a) for (double[] q : b) sum += Math.sqrt(Rows.squaredDistance(p, q));
+        for (double[] p : a) for (double[] q : b) sum += Math.sqrt(ArrayMath.squaredDistance(p, q));
         return sum;
     }
 }

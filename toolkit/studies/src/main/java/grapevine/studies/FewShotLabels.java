@@ -1,6 +1,6 @@
 package grapevine.studies;
 
-import grapevine.studies.internal.experts.Rows;
+import grapevine.base.ArrayMath;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,7 +22,9 @@ public final class FewShotLabels {
 
     /** For each query, one of the support's labels. */
     public int[] labels() {
-        return Arrays.stream(assignments).mapToInt(y -> classes[Rows.argMax(y)]).toArray();
+        return Arrays.stream(assignments)
+                .mapToInt(y -> classes[ArrayMath.argMax(y)])
+                .toArray();
     }
 
     /** The different labels of the support, in rising order. */
@@ -32,18 +34,18 @@ public final class FewShotLabels {
 
     /** For each query, a share for each of {@link #classes()}. They add up to 1, but are no calibrated probabilities. */
     public double[][] assignments() {
-        return Rows.copy(assignments);
+        return ArrayMath.copy(assignments);
     }
 
     /** The mean or mode of each of {@link #classes()}, among the examples as they were normalised and shifted. */
     public double[][] prototypes() {
-        return Rows.copy(prototypes);
+        return ArrayMath.copy(prototypes);
     }
 
     /** Each query's label, and its share of that class. */
     public Table table() {
         DoubleColumn shares =
-                DoubleColumn.create("assignment", Arrays.stream(assignments).mapToDouble(y -> y[Rows.argMax(y)]));
+                DoubleColumn.create("assignment", Arrays.stream(assignments).mapToDouble(y -> y[ArrayMath.argMax(y)]));
         shares.setPrintFormatter(NumberColumnFormatter.fixedWithGrouping(3));
         return Table.create(
                 "Labels",

@@ -1,11 +1,11 @@
 package grapevine.studies;
 
+import grapevine.base.ArrayMath;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.studies.internal.Steps;
 import grapevine.studies.internal.recommendation.ClickLogs;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -129,11 +129,7 @@ public record GRank(double strangers, boolean gossip, int sybils) implements Stu
 
     /** Highest score first. */
     private static int[] ranking(int[] results, double[] scores) {
-        return Arrays.stream(results)
-                .boxed()
-                .sorted(Comparator.comparingDouble(r -> -scores[r]))
-                .mapToInt(r -> r)
-                .toArray();
+        return ArrayMath.sortedBy(Arrays.stream(results), r -> -scores[r]);
     }
 
     /** By how many places a result differs on average from its rank by clicks; with equal clicks, any order will do. */

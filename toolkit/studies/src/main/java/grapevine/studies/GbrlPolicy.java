@@ -2,6 +2,7 @@ package grapevine.studies;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.ArrayMath;
 import grapevine.base.stored.Persistent;
 import grapevine.core.History;
 import grapevine.inference.models.StudyFile;
@@ -129,12 +130,12 @@ public final class GbrlPolicy {
     /** The probability of each action. */
     public double[] probabilities(Observation observation) {
         double[] pi = Trial.policy(trained.outputs(observation));
-        return greedy ? Rows.oneHot(Rows.argMax(pi), actions) : pi;
+        return greedy ? Rows.oneHot(ArrayMath.argMax(pi), actions) : pi;
     }
 
     /** The most probable action. */
     public int action(Observation observation) {
-        return Rows.argMax(probabilities(observation));
+        return ArrayMath.argMax(probabilities(observation));
     }
 
     /** An action drawn with its probability, as in training. */

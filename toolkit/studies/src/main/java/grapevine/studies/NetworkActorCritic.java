@@ -1,8 +1,8 @@
 package grapevine.studies;
 
+import grapevine.base.ArrayMath;
 import grapevine.inference.models.StudyFile;
 import grapevine.studies.internal.Adam;
-import grapevine.studies.internal.DoubleVectors;
 import grapevine.studies.internal.SmallNet;
 import grapevine.studies.internal.gbrl.ActorCritic;
 import grapevine.studies.internal.gbrl.PpoSettings;
@@ -66,7 +66,7 @@ final class NetworkActorCritic implements ActorCritic {
     public double[] outputs(double[] state) {
         if (actor == null) return new double[actions + 1];
         float[][] X = {encoded(state)};
-        double[] outputs = Arrays.copyOf(DoubleVectors.doubles(actor.outputs(X)[0]), actions + 1);
+        double[] outputs = Arrays.copyOf(ArrayMath.doubles(actor.outputs(X)[0]), actions + 1);
         outputs[actions] = critic.outputs(X)[0][0];
         return outputs;
     }

@@ -1,8 +1,8 @@
 package grapevine.studies;
 
+import static grapevine.base.ArrayMath.dot;
 import static grapevine.base.Records.require;
 import static grapevine.studies.internal.DoubleVectors.checked;
-import static grapevine.studies.internal.DoubleVectors.dot;
 import static grapevine.studies.internal.DoubleVectors.plus;
 
 import grapevine.core.History;

@@ -4,6 +4,7 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.Shape;
+import grapevine.base.ArrayMath;
 import grapevine.core.Local;
 import java.util.Arrays;
 import java.util.SplittableRandom;
@@ -122,7 +123,7 @@ public final class CompensatoryLoss {
     }
 
     private int predicted(double[] taught, int example) {
-        return ExampleScores.largest(Arrays.copyOfRange(taught, example * classes, (example + 1) * classes));
+        return ArrayMath.argMax(Arrays.copyOfRange(taught, example * classes, (example + 1) * classes));
     }
 
     /** Gamma: proportional to 1 / n_c with the sum 1, and 0 for classes without labels. */

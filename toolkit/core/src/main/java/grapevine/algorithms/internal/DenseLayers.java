@@ -3,9 +3,9 @@ package grapevine.algorithms.internal;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.index.NDIndex;
+import grapevine.base.ArrayMath;
 import grapevine.core.HiddenLayers;
 import grapevine.core.Layout.Slice;
-import java.util.Arrays;
 import java.util.List;
 
 /** The hidden layers of a dense ReLU network, known by its layout alone. Several threads may use them at once. */
@@ -57,21 +57,14 @@ public final class DenseLayers implements HiddenLayers {
     @Override
     public void reorder(double[] model, int layer, int[] order) {
         Slice weights = slices.get(2 * layer), next = slices.get(2 * layer + 2);
-        permuteBlocks(model, weights.offset(), weights.size() / order.length, order);
-        permuteBlocks(model, slices.get(2 * layer + 1).offset(), 1, order);
+        ArrayMath.permuteBlocks(model, weights.offset(), weights.size() / order.length, order);
+        ArrayMath.permuteBlocks(model, slices.get(2 * layer + 1).offset(), 1, order);
         for (int row = 0; row < next.shape().get(0); row++)
-            permuteBlocks(model, next.offset() + row * order.length, 1, order);
+            ArrayMath.permuteBlocks(model, next.offset() + row * order.length, 1, order);
     }
 
     @Override
     public boolean perceptron() {
         return true;
-    }
-
-    /** Moves the block at places[u] to position u. */
-    private static void permuteBlocks(double[] values, int from, int width, int... places) {
-        double[] before = Arrays.copyOfRange(values, from, from + places.length * width);
-        for (int u = 0; u < places.length; u++)
-            System.arraycopy(before, places[u] * width, values, from + u * width, width);
     }
 }

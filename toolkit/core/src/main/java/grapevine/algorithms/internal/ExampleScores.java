@@ -2,6 +2,7 @@ package grapevine.algorithms.internal;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.types.DataType;
+import grapevine.base.ArrayMath;
 import grapevine.core.Local;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -77,13 +78,13 @@ public final class ExampleScores {
     public double[][] errors(NDArray X) {
         int[][] labels = labels();
         double[][][] z = outputs(X);
-        return each((i, e) -> largest(z[i][e]) == labels[i][e] ? 0 : 1);
+        return each((i, e) -> ArrayMath.argMax(z[i][e]) == labels[i][e] ? 0 : 1);
     }
 
     /** 1 if the predictions differ, else 0. */
     public double[][] disagreements(NDArray X, NDArray Y) {
         double[][][] x = outputs(X), y = outputs(Y);
-        return each((i, e) -> largest(x[i][e]) == largest(y[i][e]) ? 0 : 1);
+        return each((i, e) -> ArrayMath.argMax(x[i][e]) == ArrayMath.argMax(y[i][e]) ? 0 : 1);
     }
 
     /** The entropy of the predicted distribution. */
@@ -147,18 +148,12 @@ public final class ExampleScores {
     }
 
     private static double[] logSoftmax(double[] z) {
-        double top = z[largest(z)], sum = 0;
+        double top = z[ArrayMath.argMax(z)], sum = 0;
         for (double output : z) sum += Math.exp(output - top);
         double[] logs = new double[z.length];
         double logSum = Math.log(sum);
         for (int c = 0; c < z.length; c++) logs[c] = z[c] - top - logSum;
         return logs;
-    }
-
-    static int largest(double[] z) {
-        int best = 0;
-        for (int c = 1; c < z.length; c++) if (z[c] > z[best]) best = c;
-        return best;
     }
 
     static double[] doubles(NDArray numbers) {

@@ -1,5 +1,6 @@
 package grapevine.algorithms.internal;
 
+import grapevine.base.ArrayMath;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.stream.IntStream;
@@ -59,12 +60,7 @@ public final class GaussianProcess {
     /** The squared distances from x to the first points. */
     private double[] distances(double[] x, int first) {
         double[] all = new double[first];
-        for (int p = 0; p < first; p++) {
-            double[] point = points[p];
-            double sum = 0;
-            for (int c = 0; c < x.length; c++) sum += (x[c] - point[c]) * (x[c] - point[c]);
-            all[p] = sum;
-        }
+        for (int p = 0; p < first; p++) all[p] = ArrayMath.squaredDistance(x, points[p]);
         return all;
     }
 

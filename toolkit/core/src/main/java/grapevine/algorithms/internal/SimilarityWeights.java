@@ -1,5 +1,6 @@
 package grapevine.algorithms.internal;
 
+import grapevine.base.ArrayMath;
 import java.nio.FloatBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -57,8 +58,6 @@ public final class SimilarityWeights {
 
     /** A model as a history, in single precision. */
     public static FloatBuffer history(double[] model) {
-        float[] history = new float[model.length];
-        for (int c = 0; c < model.length; c++) history[c] = (float) model[c];
-        return FloatBuffer.wrap(history);
+        return FloatBuffer.wrap(ArrayMath.floats(model));
     }
 }

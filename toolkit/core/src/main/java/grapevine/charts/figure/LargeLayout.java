@@ -1,5 +1,6 @@
 package grapevine.charts.figure;
 
+import grapevine.base.ArrayMath;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -122,26 +123,16 @@ final class LargeLayout {
     /** The largest principal axis of C that is orthogonal to another, by power iteration; at most 1 from 0. */
     private static double[] axis(double[][] C, double[] other) {
         double[] axis = C[0].clone();
-        double square = Math.max(Double.MIN_NORMAL, dot(other, other));
+        double square = Math.max(Double.MIN_NORMAL, ArrayMath.dot(other, other));
         for (int step = 0; step < STEPS; step++) {
             double[] next = new double[axis.length];
-            for (double[] row : C) add(next, dot(row, axis), row);
-            add(next, -dot(next, other) / square, other);
+            for (double[] row : C) ArrayMath.add(next, ArrayMath.dot(row, axis), row);
+            ArrayMath.add(next, -ArrayMath.dot(next, other) / square, other);
             double largest = Arrays.stream(next).map(Math::abs).max().orElseThrow();
             axis = Arrays.stream(next)
                     .map(a -> a / Math.max(Double.MIN_NORMAL, largest))
                     .toArray();
         }
         return axis;
-    }
-
-    private static double dot(double[] a, double[] b) {
-        double sum = 0;
-        for (int i = 0; i < a.length; i++) sum += a[i] * b[i];
-        return sum;
-    }
-
-    private static void add(double[] sum, double factor, double[] a) {
-        for (int i = 0; i < a.length; i++) sum[i] += factor * a[i];
     }
 }

@@ -1,6 +1,6 @@
 package grapevine.charts.play;
 
-import java.math.BigDecimal;
+import grapevine.core.text.NumberText;
 import java.math.MathContext;
 import java.util.Locale;
 
@@ -14,14 +14,7 @@ public final class Labels {
         if (!Double.isFinite(number)) return String.valueOf(number);
         if (size != 0 && (size < 1e-3 || size >= 1e5))
             return String.format(Locale.ROOT, "%.0e", number).replaceAll("e\\+?(-?)0?", "e$1");
-        return plain(number, size < 1 ? 2 : 3);
-    }
-
-    private static String plain(double number, int digits) {
-        return BigDecimal.valueOf(number)
-                .round(new MathContext(digits))
-                .stripTrailingZeros()
-                .toPlainString();
+        return NumberText.plain(number, new MathContext(size < 1 ? 2 : 3));
     }
 
     /** The words, cut to so many letters. */

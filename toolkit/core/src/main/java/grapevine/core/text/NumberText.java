@@ -18,7 +18,12 @@ public final class NumberText {
         if (!Double.isFinite(number)) return Double.toString(number);
         double size = Math.abs(number);
         if (size != 0 && (size < 1e-4 || size >= 1e4)) return String.format(Locale.ROOT, "%.3e", number);
-        return BigDecimal.valueOf(number).round(DIGITS).stripTrailingZeros().toPlainString();
+        return plain(number, DIGITS);
+    }
+
+    /** A finite number, rounded, without an exponent and without zeros after its last decimal. */
+    public static String plain(double number, MathContext digits) {
+        return BigDecimal.valueOf(number).round(digits).stripTrailingZeros().toPlainString();
     }
 
     /** A number in full, but without the rounding error of a product: {@code 3 * 0.3} gives {@code 0.9}. */

@@ -4,6 +4,7 @@ import static grapevine.base.Records.require;
 
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
+import grapevine.base.ArrayMath;
 import grapevine.base.Quoted;
 import grapevine.data.images.ImageEncoding;
 import java.io.IOException;
@@ -52,9 +53,7 @@ final class LeafFeatures {
         if (!shape.equals(stored) || shape.contains(0)) throw uneven(json);
         double[] wide = numbers.build().toArray();
         RawExamples.requireMemory(name + ", of which users(count) reads a part,", size() + 1L, wide.length);
-        float[] row = new float[wide.length];
-        for (int k = 0; k < row.length; k++) row[k] = (float) wide[k];
-        rows.add(row);
+        rows.add(ArrayMath.floats(wide));
     }
 
     private List<Integer> array(JsonReader json, DoubleStream.Builder numbers) throws IOException {

@@ -1,5 +1,6 @@
 package grapevine.data.sampling;
 
+import grapevine.base.ArrayMath;
 import it.unimi.dsi.fastutil.HashCommon;
 import it.unimi.dsi.fastutil.longs.Long2IntOpenHashMap;
 import java.util.Arrays;
@@ -87,8 +88,7 @@ public final class Duplicates {
 
         Kinds(int[] first) {
             of = first;
-            size = new int[first.length];
-            for (int kind : first) size[kind]++;
+            size = ArrayMath.counts(first, first.length);
             all = IntStream.range(0, first.length).filter(row -> size[row] > 0).toArray();
         }
 

@@ -1,5 +1,6 @@
 package grapevine.data.sampling;
 
+import grapevine.base.ArrayMath;
 import grapevine.base.Records;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
@@ -13,12 +14,11 @@ public final class Pools {
 
     /** All examples, by class. */
     public Pools(int[] labels, RandomGenerator random) {
-        left = new int[classes(labels)];
-        for (int label : labels) left[label]++;
+        left = ArrayMath.counts(labels);
         examples = Arrays.stream(left).mapToObj(int[]::new).toArray(int[][]::new);
         int[] next = new int[left.length];
         for (int i = 0; i < labels.length; i++) examples[labels[i]][next[labels[i]]++] = i;
-        for (int[] pool : examples) shuffle(pool, random);
+        for (int[] pool : examples) ArrayMath.shuffle(pool, random);
     }
 
     /** How many examples of a class are left. */
@@ -39,7 +39,7 @@ public final class Pools {
     /** The numbers 0 .. n-1 in random order. */
     public static int[] order(int n, RandomGenerator random) {
         int[] order = IntStream.range(0, n).toArray();
-        shuffle(order, random);
+        ArrayMath.shuffle(order, random);
         return order;
     }
 
@@ -57,13 +57,5 @@ public final class Pools {
                         + "; each example goes to one client only");
         for (int label : labels)
             if (label < 0) throw new IllegalArgumentException(partition + " needs labels from 0, got " + label);
-    }
-
-    private static void shuffle(int[] values, RandomGenerator random) {
-        for (int i = values.length - 1; i > 0; i--) {
-            int j = random.nextInt(i + 1), value = values[i];
-            values[i] = values[j];
-            values[j] = value;
-        }
     }
 }

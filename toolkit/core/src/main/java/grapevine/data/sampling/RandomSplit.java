@@ -1,5 +1,6 @@
 package grapevine.data.sampling;
 
+import grapevine.base.ArrayMath;
 import it.unimi.dsi.fastutil.ints.Int2IntOpenHashMap;
 import java.util.Arrays;
 import java.util.List;
@@ -26,7 +27,7 @@ public final class RandomSplit {
     private RandomSplit(int[] records, int[] strata, int[] wanted) {
         this.strata = strata;
         room = wanted.clone();
-        left = sizes(strata);
+        left = ArrayMath.counts(strata);
         served = new boolean[wanted.length];
         drawn = new boolean[records.length];
         next = new int[records.length];
@@ -35,13 +36,6 @@ public final class RandomSplit {
                 next[row] = next[records[row]];
                 next[records[row]] = row;
             }
-    }
-
-    /** The number of rows in each stratum. */
-    public static int[] sizes(int[] strata) {
-        int[] sizes = new int[Arrays.stream(strata).max().orElseThrow() + 1];
-        for (int stratum : strata) sizes[stratum]++;
-        return sizes;
     }
 
     /**
@@ -73,7 +67,7 @@ public final class RandomSplit {
      * have even half as many. Such a row is a common answer, such as that of all who had no costs.
      */
     private static int[] withoutCommonRows(int[] records) {
-        int[] sizes = sizes(records);
+        int[] sizes = ArrayMath.counts(records);
         int[] largest = Arrays.stream(sizes)
                 .filter(size -> size > 0)
                 .map(size -> -size)
@@ -97,10 +91,11 @@ public final class RandomSplit {
      * @param remedy how the user chooses the test rows
      */
     public static void describe(int[] found, String remedy, Consumer<String> notes) {
-        int[] records = withoutCommonRows(found), sizes = sizes(records);
+        int[] records = withoutCommonRows(found), sizes = ArrayMath.counts(records);
         if (!Arrays.equals(found, records))
             notes.accept(
-                    "a row that occurs " + Arrays.stream(sizes(found)).max().orElseThrow()
+                    "a row that occurs "
+                            + Arrays.stream(ArrayMath.counts(found)).max().orElseThrow()
                             + " times is taken for different cases, and is on both sides of the split; if these are copies, remove them");
         double squares =
                 Arrays.stream(sizes).mapToDouble(size -> (double) size * size).sum();

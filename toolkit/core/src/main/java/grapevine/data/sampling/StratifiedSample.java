@@ -1,5 +1,6 @@
 package grapevine.data.sampling;
 
+import grapevine.base.ArrayMath;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.SplittableRandom;
@@ -22,11 +23,7 @@ public final class StratifiedSample {
         for (int k : order) rank[k] = counts[labels[k]]++;
         boolean nearest = Arrays.stream(counts).filter(count -> count > 0).count() <= Math.sqrt(size);
         double[] offsets = new double[counts.length];
-        int[] bySize = IntStream.range(0, counts.length)
-                .boxed()
-                .sorted(Comparator.comparingInt(c -> counts[c]))
-                .mapToInt(c -> c)
-                .toArray();
+        int[] bySize = ArrayMath.sortedBy(IntStream.range(0, counts.length), c -> counts[c]);
         for (int k = 0; k < bySize.length; k++) offsets[bySize[k]] = nearest ? 0.5 : (0.5 + k * GOLDEN_RATIO) % 1;
         return Arrays.stream(order)
                 .boxed()

@@ -1,6 +1,7 @@
 package grapevine.data.tables;
 
 import grapevine.base.Quoted;
+import grapevine.base.files.FileLabels;
 import grapevine.base.tables.CellText;
 import java.text.Normalizer;
 import java.util.List;
@@ -65,7 +66,7 @@ public final class Cells {
 
     /** A text as Java writes it. */
     static String literal(String text) {
-        return '"' + Quoted.of(text).replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
+        return FileLabels.literal(Quoted.of(text));
     }
 
     /** A cell on one line of a message. */

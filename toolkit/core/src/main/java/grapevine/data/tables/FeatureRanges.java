@@ -1,8 +1,9 @@
 package grapevine.data.tables;
 
+import grapevine.base.ArrayMath;
 import grapevine.base.Records;
 import grapevine.base.stored.Persistent;
-import java.math.BigDecimal;
+import grapevine.core.text.NumberText;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.LocalDate;
@@ -55,9 +56,7 @@ public record FeatureRanges(List<Float> low, List<Float> high) {
 
     /** A line if features without names lie far outside. */
     public List<String> limits(float[] features) {
-        double[] values = IntStream.range(0, features.length)
-                .mapToDouble(k -> features[k])
-                .toArray();
+        double[] values = ArrayMath.doubles(features);
         return new TrainingRange(low.get(0), high.get(0))
                 .limit("a feature", values, FeatureRanges::rounded).stream().toList();
     }
@@ -72,8 +71,6 @@ public record FeatureRanges(List<Float> low, List<Float> high) {
 
     /** A number with four significant digits. */
     public static String rounded(double value) {
-        return Double.isFinite(value)
-                ? BigDecimal.valueOf(value).round(DIGITS).stripTrailingZeros().toPlainString()
-                : Double.toString(value);
+        return Double.isFinite(value) ? NumberText.plain(value, DIGITS) : Double.toString(value);
     }
 }

@@ -1,6 +1,6 @@
 package grapevine.data.tables;
 
-import java.math.BigDecimal;
+import grapevine.core.text.NumberText;
 import java.math.MathContext;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -72,9 +72,6 @@ record UnitConversion(double factor, double offset, Pattern names) {
 
     /** A number with six significant digits. */
     static String rounded(double value) {
-        return BigDecimal.valueOf(value)
-                .round(new MathContext(6))
-                .stripTrailingZeros()
-                .toPlainString();
+        return NumberText.plain(value, new MathContext(6));
     }
 }

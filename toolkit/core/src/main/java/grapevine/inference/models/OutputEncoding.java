@@ -2,6 +2,7 @@ package grapevine.inference.models;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.ArrayMath;
 import grapevine.base.stored.Added;
 import grapevine.base.stored.Persistent;
 import grapevine.data.Dataset;
@@ -81,16 +82,16 @@ public record OutputEncoding(Kind kind, int width, List<String> classes, Scaling
 
     /** One example's outputs as probabilities, or as targets in the unit of the data. */
     public double[] decode(float[] outputs) {
-        if (isOneLogit(outputs)) return softmax(new double[] {0, outputs[0]});
+        if (isOneLogit(outputs)) return ArrayMath.softmax(new double[] {0, outputs[0]});
         var numbers = IntStream.range(0, outputs.length).mapToDouble(k -> outputs[k]);
         return switch (kind) {
-            case CLASSES, TOKENS -> softmax(numbers.toArray());
+            case CLASSES, TOKENS -> ArrayMath.softmax(numbers.toArray());
             case TARGETS -> numbers.map(targetScale::restore).toArray();
             case PIXELS, LABELS ->
                 numbers.map(logit -> 1 / (1 + Math.exp(-logit))).toArray();
             case SEQUENCE ->
                 byToken(numbers.toArray())
-                        .flatMapToDouble(logits -> Arrays.stream(softmax(logits)))
+                        .flatMapToDouble(logits -> Arrays.stream(ArrayMath.softmax(logits)))
                         .toArray();
         };
     }
@@ -106,21 +107,13 @@ public record OutputEncoding(Kind kind, int width, List<String> classes, Scaling
 
     /** The names that one example's outputs predict: its class, its labels, or the class of each of its tokens. */
     public List<String> names(float[] outputs) {
-        double[] logits = isOneLogit(outputs)
-                ? new double[] {0, outputs[0]}
-                : IntStream.range(0, outputs.length)
-                        .mapToDouble(k -> outputs[k])
-                        .toArray();
+        double[] logits = isOneLogit(outputs) ? new double[] {0, outputs[0]} : ArrayMath.doubles(outputs);
         IntStream chosen = kind == Kind.LABELS
                 ? IntStream.range(0, width).filter(k -> logits[k] > 0)
-                : (kind == Kind.SEQUENCE ? byToken(logits) : Stream.of(logits)).mapToInt(OutputEncoding::argMax);
+                : (kind == Kind.SEQUENCE ? byToken(logits) : Stream.of(logits)).mapToInt(ArrayMath::argMax);
         // A model may have more classes of tokens than its data had.
         return chosen.mapToObj(k -> k < classes.size() ? classes.get(k) : Integer.toString(k))
                 .toList();
-    }
-
-    private static int argMax(double[] logits) {
-        return IntStream.range(0, logits.length).reduce(0, (best, k) -> logits[k] > logits[best] ? k : best);
     }
 
     /** The gradient of {@code sum_k factors[k] decode(outputs)[k]} with respect to the outputs. */
@@ -139,14 +132,6 @@ public record OutputEncoding(Kind kind, int width, List<String> classes, Scaling
                         case SEQUENCE -> throw new IllegalStateException("Bug: the gradient of a class per token");
                     };
         return slopes;
-    }
-
-    private static double[] softmax(double[] logits) {
-        double largest = Arrays.stream(logits).max().orElseThrow();
-        double[] odds =
-                Arrays.stream(logits).map(logit -> Math.exp(logit - largest)).toArray();
-        double sum = Arrays.stream(odds).sum();
-        return Arrays.stream(odds).map(odd -> odd / sum).toArray();
     }
 
     @Override

@@ -4,7 +4,7 @@ import static grapevine.base.Records.require;
 
 import grapevine.base.stored.Added;
 import grapevine.base.stored.Persistent;
-import java.math.BigDecimal;
+import grapevine.core.text.NumberText;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.List;
@@ -36,12 +36,7 @@ public record SpentPrivacy(String epsilon, double delta, List<String> notCovered
     /** Epsilon, rounded up, and delta, followed by a line for each thing that they do not cover. */
     @Override
     public String toString() {
-        String rounded = Double.isInfinite(value())
-                ? "infinity"
-                : BigDecimal.valueOf(value())
-                        .round(UPWARDS)
-                        .stripTrailingZeros()
-                        .toPlainString();
+        String rounded = Double.isInfinite(value()) ? "infinity" : NumberText.plain(value(), UPWARDS);
         return "epsilon " + rounded + " at delta " + delta + " for the examples of "
                 + (allPeers ? "every client" : "its own site")
                 + notCovered.stream()

@@ -12,6 +12,7 @@ import grapevine.algorithms.ParallelSgd;
 import grapevine.algorithms.PushSum;
 import grapevine.algorithms.QuasiGlobalMomentum;
 import grapevine.algorithms.Scaffold;
+import grapevine.base.ArrayMath;
 import grapevine.core.Augmentation;
 import grapevine.core.LocalOptimizer;
 import grapevine.core.TrainingOption;
@@ -108,8 +109,7 @@ record ImageLeakage(String call, Replay replay, int client, int sender) {
     }
 
     private static double[] model(Simulation<?> loop, int client) {
-        float[] model = loop.model(client);
-        return IntStream.range(0, model.length).mapToDouble(k -> model[k]).toArray();
+        return ArrayMath.doubles(loop.model(client));
     }
 
     /** The combination of gradients in a message. The sender's start only decides whether the receiver knows it. */

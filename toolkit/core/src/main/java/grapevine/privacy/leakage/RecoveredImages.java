@@ -1,6 +1,7 @@
 package grapevine.privacy.leakage;
 
 import ai.djl.ndarray.NDManager;
+import grapevine.base.ArrayMath;
 import grapevine.charts.Pictures;
 import grapevine.charts.csv.NumberFormats;
 import grapevine.core.Batch;
@@ -99,8 +100,7 @@ public final class RecoveredImages {
     }
 
     private Match match(float[] image) {
-        double[] x = standardised(
-                IntStream.range(0, image.length).mapToDouble(k -> image[k]).toArray());
+        double[] x = standardised(ArrayMath.doubles(image));
         Match best = new Match(0, -1);
         for (int g = 0; g < standardised.size(); g++) {
             double[] guess = standardised.get(g);

@@ -1,5 +1,6 @@
 package grapevine.simulation.cost;
 
+import grapevine.base.ArrayMath;
 import grapevine.base.Records;
 import grapevine.simulation.links.Delivery;
 import grapevine.simulation.state.SavedRunChecks;
@@ -78,9 +79,7 @@ public final class TrafficTotals {
         settle();
         messages = allMessages;
         bytes = allBytes;
-        counts = ofClients == null || counts == null
-                ? null
-                : Arrays.stream(ofClients).map(double[]::clone).toArray(double[][]::new);
+        counts = ofClients == null || counts == null ? null : ArrayMath.copy(ofClients);
     }
 
     /** From now on, only the sums over all clients are known. */

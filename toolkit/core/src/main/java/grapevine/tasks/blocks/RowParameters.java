@@ -6,6 +6,7 @@ import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Parameter;
 import ai.djl.training.ParameterStore;
+import grapevine.base.ArrayMath;
 import grapevine.tasks.models.GivenMasks;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -67,8 +68,6 @@ public final class RowParameters extends ParameterStore implements GivenMasks {
 
     /** A model of d numbers as a row, shape (1, d). */
     public static NDArray row(NDManager manager, double... model) {
-        float[] row = new float[model.length];
-        for (int k = 0; k < row.length; k++) row[k] = (float) model[k];
-        return manager.create(row, new Shape(1, row.length));
+        return manager.create(ArrayMath.floats(model), new Shape(1, model.length));
     }
 }

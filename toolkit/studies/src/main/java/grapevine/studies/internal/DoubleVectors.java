@@ -27,13 +27,6 @@ public final class DoubleVectors {
         return numbers.clone();
     }
 
-    /** The inner product. */
-    public static double dot(double[] a, double[] b) {
-        double sum = 0;
-        for (int k = 0; k < a.length; k++) sum += a[k] * b[k];
-        return sum;
-    }
-
     /** A new vector, a + factor b. */
     public static double[] plus(double[] a, double factor, double[] b) {
         double[] sum = new double[a.length];
@@ -51,19 +44,5 @@ public final class DoubleVectors {
         }
         for (int k = 0; k < logits.length; k++) logits[k] /= sum;
         return logits;
-    }
-
-    /** A copy in single precision. */
-    public static float[] floats(double[] numbers) {
-        float[] floats = new float[numbers.length];
-        for (int k = 0; k < floats.length; k++) floats[k] = (float) numbers[k];
-        return floats;
-    }
-
-    /** A copy in double precision. */
-    public static double[] doubles(float[] numbers) {
-        double[] doubles = new double[numbers.length];
-        for (int k = 0; k < doubles.length; k++) doubles[k] = numbers[k];
-        return doubles;
     }
 }

@@ -1,5 +1,6 @@
 package grapevine.studies.internal;
 
+import grapevine.base.ArrayMath;
 import grapevine.inference.models.StudyFile;
 import java.util.Arrays;
 import java.util.List;
@@ -164,7 +165,7 @@ public final class SmallNet {
         float[][][] H = forward(X);
         float[][] D = H[layers];
         for (int i = 0; i < D.length; i++) {
-            double[] d = slope.of(i, DoubleVectors.doubles(D[i]));
+            double[] d = slope.of(i, ArrayMath.doubles(D[i]));
             for (int o = 0; o < d.length; o++) D[i][o] = (float) (d[o] / D.length);
         }
         float[] gradient = new float[size()], ones = new float[X.length];

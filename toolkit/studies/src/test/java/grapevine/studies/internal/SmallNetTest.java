@@ -1,11 +1,12 @@
 package grapevine.studies.internal;
 
-import static grapevine.studies.internal.DoubleVectors.doubles;
+import static grapevine.base.ArrayMath.doubles;
 import static grapevine.studies.internal.DoubleVectors.plus;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.base.ArrayMath;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,7 +83,7 @@ class SmallNetTest {
         double sum = 0;
         for (int i = 0; i < Y.length; i++) {
             double[] error = plus(doubles(Y[i]), -1, targets[i]);
-            sum += DoubleVectors.dot(error, error) / 2;
+            sum += ArrayMath.dot(error, error) / 2;
         }
         return sum / Y.length;
     }

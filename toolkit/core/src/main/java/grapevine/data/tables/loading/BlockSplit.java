@@ -1,11 +1,11 @@
 package grapevine.data.tables.loading;
 
+import grapevine.base.ArrayMath;
 import grapevine.base.Records;
 import grapevine.data.sampling.Pools;
 import grapevine.data.tables.Cells;
 import it.unimi.dsi.fastutil.ints.IntArrays;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -48,7 +48,7 @@ final class BlockSplit {
                         : Integer.compare(ranks[a], ranks[b]));
         double[] place = new double[ranks.length];
         boolean[] tested = new boolean[ranks.length];
-        int[] sizes = counts(clients);
+        int[] sizes = ArrayMath.counts(clients);
         for (int client = 0, from = 0; client < sizes.length; from += sizes[client++]) {
             int size = sizes[client], start = 0, cut = size;
             double wanted = (1 - TEST_SHARE) * size;
@@ -69,11 +69,11 @@ final class BlockSplit {
      * @param largest a group with a larger share of all rows is for training
      */
     static BlockSplit groups(String name, String column, int[] groups, int[] clients, long seed, double largest) {
-        int[] rows = counts(groups);
+        int[] rows = ArrayMath.counts(groups);
         int count = rows.length;
         int[] home = new int[count];
         for (int row = groups.length - 1; row >= 0; row--) home[groups[row]] = clients[row];
-        int[] sizes = counts(home), seen = new int[sizes.length], position = new int[count];
+        int[] sizes = ArrayMath.counts(home), seen = new int[sizes.length], position = new int[count];
         int[] order = Pools.order(count, new SplittableRandom(seed));
         IntArrays.mergeSort(
                 order, (a, b) -> Boolean.compare(rows[b] > largest * groups.length, rows[a] > largest * groups.length));
@@ -90,12 +90,6 @@ final class BlockSplit {
                 split.test.length > 0,
                 name + " needs at least 2 different values in " + Cells.shown(column) + " for a client, got 1");
         return split;
-    }
-
-    private static int[] counts(int[] values) {
-        int[] counts = new int[Arrays.stream(values).max().orElse(-1) + 1];
-        for (int value : values) counts[value]++;
-        return counts;
     }
 
     /** Up to 100 positions at which some of the training rows can be divided, and last their number. */

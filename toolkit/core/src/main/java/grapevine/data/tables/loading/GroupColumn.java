@@ -1,7 +1,7 @@
 package grapevine.data.tables.loading;
 
+import grapevine.base.ArrayMath;
 import grapevine.base.tables.CellText;
-import grapevine.data.sampling.RandomSplit;
 import grapevine.data.tables.CellFormat;
 import grapevine.data.tables.Cells;
 import grapevine.data.tables.DateParser;
@@ -172,6 +172,6 @@ final class GroupColumn {
         int[] joined = IntStream.of(groups)
                 .map(group -> numbers.computeIfAbsent(sets.find(group), first -> numbers.size()))
                 .toArray();
-        return 5L * IntStream.of(RandomSplit.sizes(joined)).max().orElseThrow() > groups.length ? groups : joined;
+        return 5L * IntStream.of(ArrayMath.counts(joined)).max().orElseThrow() > groups.length ? groups : joined;
     }
 }

@@ -1,5 +1,6 @@
 package grapevine.data.tables.loading;
 
+import grapevine.base.ArrayMath;
 import grapevine.base.Records;
 import grapevine.data.sampling.Duplicates;
 import grapevine.data.sampling.Pools;
@@ -31,7 +32,7 @@ final class RowSplit {
         Records.require(
                 Duplicates.count(equal) > 1, name + " needs different rows, got " + rows + " copies of one" + why);
         order = Pools.order(rows, new SplittableRandom(seed));
-        fifths = Arrays.stream(RandomSplit.sizes(sites))
+        fifths = Arrays.stream(ArrayMath.counts(sites))
                 .map(size -> size / TEST_SHARE)
                 .toArray();
     }

@@ -1,7 +1,7 @@
 package grapevine.data.tables.loading;
 
+import grapevine.base.ArrayMath;
 import grapevine.data.sampling.Pools;
-import grapevine.data.sampling.RandomSplit;
 import grapevine.data.tables.CellFormat;
 import grapevine.data.tables.Cells;
 import grapevine.data.tables.DateParser;
@@ -157,7 +157,7 @@ record TimeColumn(List<String> names, int[] ranks) {
 
     /** The number of ordered pairs of rows with different classes. */
     private static double differingPairs(double[] classes) {
-        return IntStream.of(RandomSplit.sizes(
+        return IntStream.of(ArrayMath.counts(
                         Arrays.stream(classes).mapToInt(one -> (int) one).toArray()))
                 .mapToDouble(size -> (double) size * (classes.length - size))
                 .sum();

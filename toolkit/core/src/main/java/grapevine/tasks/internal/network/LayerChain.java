@@ -11,12 +11,12 @@ import ai.djl.nn.core.Linear;
 import ai.djl.nn.norm.BatchNorm;
 import ai.djl.nn.norm.GhostBatchNorm;
 import ai.djl.training.ParameterStore;
+import grapevine.base.ArrayMath;
 import grapevine.core.HiddenLayers;
 import grapevine.core.Layout.Slice;
 import grapevine.tasks.blocks.RowParameters;
 import grapevine.tasks.models.OutputLayer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -139,18 +139,12 @@ public final class LayerChain implements HiddenLayers {
     public void reorder(double[] model, int layer, int[] order) {
         for (int k = weighted[layer]; k < weighted[layer + 1]; k++)
             for (Slice slice : slices(k))
-                if (slice.size() % order.length == 0) permute(model, slice.offset(), slice.size(), order);
+                if (slice.size() % order.length == 0)
+                    ArrayMath.permuteBlocks(model, slice.offset(), slice.size() / order.length, order);
         Slice next = weight(layer + 1);
         int each = next.size() / units(layer + 1);
-        for (int row = 0; row < units(layer + 1); row++) permute(model, next.offset() + row * each, each, order);
-    }
-
-    /** Cuts some numbers into equal blocks, and moves block order[u] to position u. */
-    private static void permute(double[] numbers, int from, int size, int[] order) {
-        double[] before = Arrays.copyOfRange(numbers, from, from + size);
-        int block = size / order.length;
-        for (int u = 0; u < order.length; u++)
-            System.arraycopy(before, order[u] * block, numbers, from + u * block, block);
+        for (int row = 0; row < units(layer + 1); row++)
+            ArrayMath.permuteBlocks(model, next.offset() + row * each, each / order.length, order);
     }
 
     /** Throws unless a random model with reordered units has reordered activations and the same output. */

@@ -5,6 +5,7 @@ import static grapevine.base.Records.require;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import ai.djl.nn.core.Linear;
+import grapevine.base.ArrayMath;
 import grapevine.pretrained.internal.files.ModelFiles;
 import grapevine.pretrained.internal.files.Tokenizer;
 import grapevine.pretrained.internal.files.Tokenizer.Token;
@@ -107,8 +108,6 @@ public final class SpanReader {
         double[] scores = IntStream.concat(IntStream.range(first, logits.length / 2 - 1), IntStream.of(0))
                 .mapToDouble(token -> logits[2 * token + column])
                 .toArray();
-        double most = Arrays.stream(scores).max().orElseThrow();
-        double sum = Arrays.stream(scores).map(score -> Math.exp(score - most)).sum();
-        return Arrays.stream(scores).map(score -> Math.exp(score - most) / sum).toArray();
+        return ArrayMath.softmax(scores);
     }
 }

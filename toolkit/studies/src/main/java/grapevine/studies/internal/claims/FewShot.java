@@ -4,6 +4,7 @@ import grapevine.Claim;
 import grapevine.Contender;
 import grapevine.Contender.Outcome;
 import grapevine.Scale;
+import grapevine.base.ArrayMath;
 import grapevine.data.Cifar100;
 import grapevine.data.Dataset;
 import grapevine.data.FirstExamples;
@@ -117,16 +118,16 @@ final class FewShot {
         for (double[] z : Stream.of(S, Q).flatMap(Arrays::stream).toList()) {
             double[] unit = MathArrays.scale(1 / MathArrays.safeNorm(z), z);
             double[] weights = DoubleVectors.softmax(Arrays.stream(S)
-                    .mapToDouble(s -> 10 * (1 - Rows.squaredDistance(s, unit) / 2)) // 10 times the cosine
+                    .mapToDouble(s -> 10 * (1 - ArrayMath.squaredDistance(s, unit) / 2)) // 10 times the cosine
                     .toArray());
-            int c = Rows.argMax(weights);
-            Rows.add(M[c], weights[c], z);
+            int c = ArrayMath.argMax(weights);
+            ArrayMath.add(M[c], weights[c], z);
             members[c]++;
         }
         Arrays.setAll(M, c -> MathArrays.scale(1.0 / members[c], M[c]));
         double[][] scores = Arrays.stream(Q)
                 .map(z -> Arrays.stream(M)
-                        .mapToDouble(m -> -Rows.squaredDistance(z, m))
+                        .mapToDouble(m -> -ArrayMath.squaredDistance(z, m))
                         .toArray())
                 .toArray(double[][]::new);
         return task.accuracy(new NeighbourGraph(Q, 2).assign(scores, new int[0], lambda));

@@ -1,8 +1,9 @@
 package grapevine.studies.internal.diffusion;
 
-import static grapevine.studies.internal.DoubleVectors.doubles;
+import static grapevine.base.ArrayMath.doubles;
 import static grapevine.studies.internal.DoubleVectors.softmax;
 
+import grapevine.base.ArrayMath;
 import grapevine.inference.models.StudyFile;
 import grapevine.studies.internal.Progress;
 import grapevine.studies.internal.SmallNet;
@@ -175,10 +176,10 @@ public final class Flow {
                     Arrays.fill(t, (double) step / EULER_STEPS);
                     if (among.length == 0) weights = weights(x, t, topK);
                     double[][] v = velocities(x, t, weights);
-                    for (int i = 0; i < x.length; i++) Rows.add(x[i], -1.0 / EULER_STEPS, v[i]); // (4)
+                    for (int i = 0; i < x.length; i++) ArrayMath.add(x[i], -1.0 / EULER_STEPS, v[i]); // (4)
                     progress.step();
                 }
-                for (int i = 0; i < x.length; i++) last[from + i] = Rows.argMax(weights[i]);
+                for (int i = 0; i < x.length; i++) last[from + i] = ArrayMath.argMax(weights[i]);
             }
         }
         return new Generated(points, last);

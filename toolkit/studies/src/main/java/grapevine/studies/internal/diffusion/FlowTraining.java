@@ -4,11 +4,11 @@ import static grapevine.base.Records.require;
 import static grapevine.studies.internal.DoubleVectors.plus;
 import static grapevine.studies.internal.DoubleVectors.softmax;
 
+import grapevine.base.ArrayMath;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
 import grapevine.studies.DecentralizedDiffusion;
 import grapevine.studies.internal.Adam;
-import grapevine.studies.internal.experts.Rows;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -92,8 +92,8 @@ public final class FlowTraining {
                         .toList();
         Arrays.setAll(
                 clusters,
-                i -> Rows.argMax(centres.stream()
-                        .mapToDouble(c -> -Rows.squaredDistance(points[i], c))
+                i -> ArrayMath.argMax(centres.stream()
+                        .mapToDouble(c -> -ArrayMath.squaredDistance(points[i], c))
                         .toArray()));
     }
 
@@ -153,7 +153,7 @@ public final class FlowTraining {
         double[] t = noisy.stream().mapToDouble(Noisy::t).toArray();
         double[][] v = flow.velocities(x, t, flow.probabilities(x, t));
         return IntStream.range(0, x.length)
-                        .mapToDouble(i -> Rows.squaredDistance(v[i], noisy.get(i).velocity))
+                        .mapToDouble(i -> ArrayMath.squaredDistance(v[i], noisy.get(i).velocity))
                         .sum()
                 / (x.length * x[0].length);
     }

@@ -1,7 +1,7 @@
 package grapevine.studies.internal.diffusion;
 
+import static grapevine.base.ArrayMath.floats;
 import static grapevine.base.Records.require;
-import static grapevine.studies.internal.DoubleVectors.floats;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;

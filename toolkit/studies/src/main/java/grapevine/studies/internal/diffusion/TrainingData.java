@@ -2,9 +2,9 @@ package grapevine.studies.internal.diffusion;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.ArrayMath;
 import grapevine.base.stored.Persistent;
 import grapevine.data.Dataset;
-import grapevine.studies.internal.experts.Rows;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -55,7 +55,7 @@ public record TrainingData(String name, List<Integer> shape, boolean pixels, Lis
     }
 
     private static Cluster cluster(double[] counts, List<String> classes) {
-        int most = Rows.argMax(counts);
+        int most = ArrayMath.argMax(counts);
         return new Cluster((int) Arrays.stream(counts).sum(), classes.get(most), (int) counts[most]);
     }
 

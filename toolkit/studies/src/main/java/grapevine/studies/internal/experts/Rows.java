@@ -1,5 +1,6 @@
 package grapevine.studies.internal.experts;
 
+import grapevine.base.ArrayMath;
 import grapevine.data.Samples;
 import java.util.Arrays;
 import org.apache.commons.math3.util.MathArrays;
@@ -18,28 +19,11 @@ public final class Rows {
         return rows;
     }
 
-    /** A copy that shares no row. */
-    public static double[][] copy(double[][] rows) {
-        return Arrays.stream(rows).map(double[]::clone).toArray(double[][]::new);
-    }
-
-    /** The square of the Euclidean distance. */
-    public static double squaredDistance(double[] a, double[] b) {
-        double sum = 0;
-        for (int d = 0; d < a.length; d++) sum += (a[d] - b[d]) * (a[d] - b[d]);
-        return sum;
-    }
-
-    /** Adds a multiple of a row to {@code sum}. */
-    public static void add(double[] sum, double factor, double[] row) {
-        for (int d = 0; d < sum.length; d++) sum[d] += factor * row[d];
-    }
-
     /** The mean of the rows with these weights, whose sum is positive. */
     public static double[] mean(double[][] rows, double[] weights) {
         double[] mean = new double[rows[0].length];
         double total = Arrays.stream(weights).sum();
-        for (int p = 0; p < rows.length; p++) if (weights[p] > 0) add(mean, weights[p] / total, rows[p]);
+        for (int p = 0; p < rows.length; p++) if (weights[p] > 0) ArrayMath.add(mean, weights[p] / total, rows[p]);
         return mean;
     }
 
@@ -53,16 +37,9 @@ public final class Rows {
     /** Copies of the rows, all moved alike, whose mean is that of the others. */
     public static double[][] shifted(double[][] rows, double[][] others) {
         double[] shift = new double[rows[0].length];
-        for (double[] other : others) add(shift, 1.0 / others.length, other);
-        for (double[] row : rows) add(shift, -1.0 / rows.length, row);
+        for (double[] other : others) ArrayMath.add(shift, 1.0 / others.length, other);
+        for (double[] row : rows) ArrayMath.add(shift, -1.0 / rows.length, row);
         return Arrays.stream(rows).map(row -> MathArrays.ebeAdd(row, shift)).toArray(double[][]::new);
-    }
-
-    /** The position of the largest number; of equal ones the first. */
-    public static int argMax(double[] row) {
-        int best = 0;
-        for (int c = 1; c < row.length; c++) if (row[c] > row[best]) best = c;
-        return best;
     }
 
     /** Zeros, and 1 at this position. */

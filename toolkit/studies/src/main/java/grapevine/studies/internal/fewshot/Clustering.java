@@ -1,5 +1,6 @@
 package grapevine.studies.internal.fewshot;
 
+import grapevine.base.ArrayMath;
 import grapevine.studies.FewShotClustering;
 import grapevine.studies.FewShotClustering.Prototype;
 import grapevine.studies.internal.DoubleVectors;
@@ -65,7 +66,7 @@ public final class Clustering {
 
     private double[] mode(int c) {
         double[][] members = IntStream.range(0, Z.length)
-                .filter(p -> Rows.argMax(Y[p]) == c)
+                .filter(p -> ArrayMath.argMax(Y[p]) == c)
                 .mapToObj(p -> Z[p])
                 .toArray(double[][]::new);
         double[] mode = M[c], weights = new double[members.length];
@@ -81,7 +82,7 @@ public final class Clustering {
 
     /** The logarithm of the Gaussian kernel. If all points have copies, the spread is 0 and the kernel a spike. */
     private double exponent(double[] point, double[] mode) {
-        return -Rows.squaredDistance(point, mode) / Math.max(2 * BANDWIDTH * W.spread(), 1e-100);
+        return -ArrayMath.squaredDistance(point, mode) / Math.max(2 * BANDWIDTH * W.spread(), 1e-100);
     }
 
     private void assign() {
@@ -89,20 +90,20 @@ public final class Clustering {
         for (int p = known.length; p < Z.length; p++)
             for (int c = 0; c < M.length; c++)
                 scores[p][c] = method.sharpness()
-                        * (modes() ? Math.exp(exponent(Z[p], M[c])) : -Rows.squaredDistance(Z[p], M[c]) / 2);
+                        * (modes() ? Math.exp(exponent(Z[p], M[c])) : -ArrayMath.squaredDistance(Z[p], M[c]) / 2);
         Y = W.assign(scores, known, method.smoothness()); // (1)
         if (modes()) for (int p = known.length; p < Z.length; p++) breakTie(p);
     }
 
     /** Far from all modes the kernel rounds to 0, and nothing but the distance is left to decide. */
     private void breakTie(int p) {
-        double top = Y[p][Rows.argMax(Y[p])];
+        double top = Y[p][ArrayMath.argMax(Y[p])];
         double[] nearness = IntStream.range(0, M.length)
                 .mapToDouble(c -> Y[p][c] == top ? 0 : Double.NEGATIVE_INFINITY)
                 .toArray();
         if (Arrays.stream(nearness).filter(Double::isFinite).count() < 2) return;
         Arrays.setAll(nearness, c -> nearness[c] + exponent(Z[p], M[c]));
-        Y[p][Rows.argMax(nearness)] = Math.nextUp(top);
+        Y[p][ArrayMath.argMax(nearness)] = Math.nextUp(top);
     }
 
     /** The rows of Y that belong to the queries. */

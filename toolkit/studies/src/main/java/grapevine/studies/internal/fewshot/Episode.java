@@ -2,8 +2,8 @@ package grapevine.studies.internal.fewshot;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.ArrayMath;
 import grapevine.data.Samples;
-import grapevine.studies.internal.experts.Rows;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -56,7 +56,7 @@ public record Episode(Samples support, Samples queries) {
     /** The share of the queries whose largest assignment is to their class. */
     public double accuracy(double[][] assignments) {
         return IntStream.range(0, assignments.length)
-                        .filter(p -> Rows.argMax(assignments[p]) == queries.labels()[p])
+                        .filter(p -> ArrayMath.argMax(assignments[p]) == queries.labels()[p])
                         .count()
                 / (double) assignments.length;
     }

@@ -2,6 +2,7 @@ package grapevine.studies.internal.fewshot;
 
 import static grapevine.studies.internal.DoubleVectors.softmax;
 
+import grapevine.base.ArrayMath;
 import grapevine.studies.internal.Progress;
 import grapevine.studies.internal.experts.Rows;
 import java.util.Arrays;
@@ -22,7 +23,7 @@ public final class NeighbourGraph {
         try (var progress = new Progress("Nearest neighbours", points.length)) {
             for (int p = 0; p < points.length && count > 0; p++) {
                 for (int q = 0; q < points.length; q++)
-                    distances[q] = q == p ? Double.POSITIVE_INFINITY : Rows.squaredDistance(points[p], points[q]);
+                    distances[q] = q == p ? Double.POSITIVE_INFINITY : ArrayMath.squaredDistance(points[p], points[q]);
                 for (int place = 0; place < count; place++) {
                     int nearest = 0;
                     for (int q = 1; q < points.length; q++) if (distances[q] < distances[nearest]) nearest = q;
@@ -53,7 +54,7 @@ public final class NeighbourGraph {
             double[][] next = Y.clone();
             for (int p = known.length; p < Y.length; p++) {
                 double[] sum = scores[p].clone();
-                for (int q : neighbours[p]) Rows.add(sum, lambda, Y[q]);
+                for (int q : neighbours[p]) ArrayMath.add(sum, lambda, Y[q]);
                 next[p] = softmax(sum);
             }
             double change = Rows.largestDifference(Y, next);

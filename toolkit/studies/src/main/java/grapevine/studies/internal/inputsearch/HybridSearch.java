@@ -1,7 +1,7 @@
 package grapevine.studies.internal.inputsearch;
 
+import static grapevine.base.ArrayMath.dot;
 import static grapevine.studies.internal.DoubleVectors.checked;
-import static grapevine.studies.internal.DoubleVectors.dot;
 import static grapevine.studies.internal.DoubleVectors.plus;
 
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package grapevine.studies.internal.knexa;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.ArrayMath;
 import grapevine.base.Shares;
 import grapevine.data.ByClient;
 import grapevine.data.Dataset;
@@ -13,7 +14,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
-import org.apache.commons.lang3.ArrayUtils;
 
 /**
  * Divides the training examples: the partition deals them out, and each client gives some to the transfer set and keeps a
@@ -35,7 +35,7 @@ record DataSplit(List<Samples> train, List<Samples> validation, Samples transfer
                     "fit(rounds, seed) needs at least " + FEWEST + " examples for each client, got " + share.length
                             + " for client " + train.size());
             int[] order = share.clone();
-            for (int k = order.length - 1; k > 0; k--) ArrayUtils.swap(order, k, random.nextInt(k + 1));
+            ArrayMath.shuffle(order, random);
             int open = settings.transferSet() != null
                     ? 0
                     : Math.max(1, Math.min(order.length - 2, Shares.floor(settings.transferShare(), order.length)));

@@ -1,6 +1,6 @@
 package grapevine.studies.internal.online;
 
-import static grapevine.studies.internal.DoubleVectors.dot;
+import static grapevine.base.ArrayMath.dot;
 import static grapevine.studies.internal.DoubleVectors.plus;
 
 import java.util.function.ToDoubleFunction;

@@ -2,6 +2,7 @@ package grapevine.studies.internal.sapo;
 
 import static grapevine.base.Records.require;
 
+import grapevine.base.ArrayMath;
 import grapevine.core.arrays.NotFinite;
 import grapevine.studies.TextPolicy;
 import java.util.List;
@@ -56,8 +57,6 @@ abstract class CheckedPolicy implements TextPolicy {
 
     private static int likeliest(float[] p) {
         if (Float.isNaN(p[0])) throw new NotFinite("the policy diverged; choose a lower learning rate");
-        int best = 0;
-        for (int token = 1; token < p.length; token++) if (p[token] > p[best]) best = token;
-        return best;
+        return ArrayMath.argMax(ArrayMath.doubles(p));
     }
 }

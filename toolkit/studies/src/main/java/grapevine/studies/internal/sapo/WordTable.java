@@ -1,6 +1,6 @@
 package grapevine.studies.internal.sapo;
 
-import static grapevine.studies.internal.DoubleVectors.floats;
+import static grapevine.base.ArrayMath.floats;
 import static grapevine.studies.internal.DoubleVectors.softmax;
 
 import java.util.ArrayList;
