@@ -17,9 +17,9 @@ public final class JdkAdvice {
             return advice(
                     processor,
                     "install one for x64, which also runs on ARM laptops, by winget install --architecture x64"
-                            + " EclipseAdoptium.Temurin.21.JDK");
+                            + " EclipseAdoptium.Temurin.25.JDK");
         if (system.startsWith("Mac") && processor.equals("x86_64") && engine.equals("PyTorch"))
-            return advice(processor, "on Apple silicon, install one for aarch64, by brew install --cask temurin@21");
+            return advice(processor, "on Apple silicon, install one for aarch64, by brew install --cask temurin@25");
         if (system.equals("Linux") && Set.of("i386", "arm").contains(processor))
             return advice(processor, "install a 64-bit one");
         return Optional.empty();
