@@ -244,6 +244,7 @@ public final class Run extends Facade<LiveRun> implements AutoCloseable, Drawabl
      * The current mean of a metric over the clients that count, on the whole test set, or the largest {@code epsilon}; {@code history().metrics()} lists
      * the names. It also takes {@code accuracy_min}, {@code spectralGap} or {@code "rounds until accuracy >= 0.8"},
      * which is where the curve first reaches that. For this, the run is repeated unless it has {@code evaluateEvery}.
+     * If the curve comes from a sample, the name has to end in {@code " on the sample"}.
      */
     public double value(String metric) {
         return inside().value(metric);

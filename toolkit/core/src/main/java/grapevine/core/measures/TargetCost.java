@@ -7,8 +7,12 @@ import java.util.regex.Pattern;
 
 /** What a run spends until a metric first reaches a value, such as {@code rounds until accuracy >= 0.8}; infinite if it never does. */
 public record TargetCost(String axis, String metric, String relation, double value) {
+    /** Ends the name of a target that may have been watched on a sample of the test examples or of the clients. */
+    public static final String SAMPLED = " on the sample";
+
     private static final Pattern NAME = Pattern.compile(
-            "(rounds|messages|bytes|seconds|time) until ([^<>]++)([<>]=?) *(-?\\d+(\\.\\d+)?([eE]-?\\d+)?)");
+            "(rounds|messages|bytes|seconds|time) until ([^<>]++)([<>]=?) *(-?\\d+(\\.\\d+)?([eE]-?\\d+)?)(" + SAMPLED
+                    + ")?");
 
     /** Empty for other names. */
     public static Optional<TargetCost> of(String name) {

@@ -280,6 +280,7 @@ public final class LiveRun implements AutoCloseable {
 
     /** The current mean of a metric over all clients, on the whole test set. */
     public synchronized double value(String metric) {
+        TargetSearch.requireSampleNamed(metric, loop.history());
         History all = runner.historyWith(metric);
         all.require(metric);
         if (runner.findsTargets && !Thread.currentThread().isInterrupted())

@@ -6,6 +6,7 @@ import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.arrays.NotFinite;
 import grapevine.core.evaluation.DerivedMetrics;
+import grapevine.core.evaluation.TestSample;
 import grapevine.core.measures.ClientStatistic;
 import grapevine.core.measures.MetricTable;
 import grapevine.core.measures.TargetCost;
@@ -48,6 +49,17 @@ public final class TargetSearch {
     /** Whether the user has left it to the run how often it measures. */
     public static boolean mayMeasure(Setup setup) {
         return setup.observation().evaluateEvery() == null;
+    }
+
+    /** Refuses the bare cost of a target that was watched on a sample, unless its name says so. */
+    public static void requireSampleNamed(String metric, History run) {
+        String sample = TargetCost.of(metric)
+                .map(target -> TestSample.words(run.last(), target.metric()))
+                .orElse("");
+        Records.require(
+                sample.isEmpty() || metric.endsWith(TargetCost.SAMPLED),
+                '"' + metric + "\" needs the whole test set and all clients, got a " + sample + "; ask for \"" + metric
+                        + TargetCost.SAMPLED + '"');
     }
 
     /** Refuses the bare cost of a target that is coarser than the user has chosen, since a number cannot say so. */

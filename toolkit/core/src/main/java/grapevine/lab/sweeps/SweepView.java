@@ -215,6 +215,7 @@ public final class SweepView {
     public SeedRuns cell(String setting, String algorithm, String metric) {
         requireMeasured(metric);
         SeedRuns cell = cell(setting, algorithm);
+        cell.curves.values().forEach(run -> TargetSearch.requireSampleNamed(metric, run));
         if (!Thread.currentThread().isInterrupted())
             TargetSearch.requireExact(cell.setup.get(), metric, cell.interval(metric));
         notePrivacy(List.of(cell), metric);
