@@ -20,6 +20,7 @@ import grapevine.simulation.rounds.Draws;
 import grapevine.simulation.rounds.Execution;
 import grapevine.simulation.rounds.Handover;
 import grapevine.simulation.rounds.MemoryCheck;
+import grapevine.simulation.rounds.MetricNames;
 import grapevine.simulation.rounds.MissingOperations;
 import grapevine.simulation.rounds.PairwiseRounds;
 import grapevine.simulation.rounds.PendingRound;
@@ -357,7 +358,9 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
     /** As {@link #measure}, but never on a sample of the clients. */
     public Map<String, double[]> measureEveryClient(Metric metric) {
         requireOpen();
-        return measurements.measure(List.of(metric), Measurements.Purpose.FINAL);
+        Map<String, double[]> values = measurements.measure(List.of(metric), Measurements.Purpose.FINAL);
+        MetricNames.checkOnce(metric, values.keySet());
+        return values;
     }
 
     /** The models of each round that is kept as a draw, the oldest first, shape (draws, n, d). */

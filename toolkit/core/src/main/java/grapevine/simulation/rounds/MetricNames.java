@@ -60,15 +60,22 @@ public final class MetricNames {
         });
     }
 
+    /** Refuses a built-in name among those of a metric that is measured once, and has a table to itself. */
+    public static void checkOnce(Metric metric, Set<String> names) {
+        for (String name : names)
+            if (isOwn(metric) && MetricTable.isBuiltIn(name))
+                refuse("measure", new Use(metric, name, false), "is built in");
+    }
+
     private void check(Use use) {
         if (!checked.test(use.metric)) return;
-        if (isOwn(use.metric) && MetricTable.isBuiltIn(use.name)) refuse(use, "is built in");
+        if (isOwn(use.metric) && MetricTable.isBuiltIn(use.name)) refuse("metric", use, "is built in");
         if (among(OF_RUNS, use) || among(ColumnNames.PUBLISHED, use) || (use.isList && among(OF_CLIENTS, use)))
-            refuse(use, "tables use already");
+            refuse("metric", use, "tables use already");
         for (Use other : uses)
             if (use.name.equals(other.name)) {
-                if (!agree(use.metric, other.metric)) refuse(use, "another metric has");
-            } else if (isColumnOf(use, other) || isColumnOf(other, use)) refuse(use, "tables use already");
+                if (!agree(use.metric, other.metric)) refuse("metric", use, "another metric has");
+            } else if (isColumnOf(use, other) || isColumnOf(other, use)) refuse("metric", use, "tables use already");
     }
 
     private static boolean among(Collection<String> columns, Use use) {
@@ -94,8 +101,8 @@ public final class MetricNames {
         return !MetricValues.shipped(metric) || metric.getClass().isHidden();
     }
 
-    private static void refuse(Use use, String why) {
-        throw new TakenNameException("metric(metric) needs a name of its own, got \"" + Quoted.of(use.name)
+    private static void refuse(String method, Use use, String why) {
+        throw new TakenNameException(method + "(metric) needs a name of its own, got \"" + Quoted.of(use.name)
                 + "\", which " + why + (isOwn(use.metric) ? "; rename it" : "; rename or leave out one of the two"));
     }
 }
