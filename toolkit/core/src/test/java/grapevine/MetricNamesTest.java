@@ -2,9 +2,11 @@ package grapevine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.attacks.AttackSuccess;
 import grapevine.attacks.Backdoor;
 import grapevine.attacks.SignFlip;
 import grapevine.core.Metric;
@@ -137,6 +139,80 @@ class MetricNamesTest {
             assertEquals(honest, results.mean("off", "sgd", "attackSuccess"), 1e-12);
             results.chart().save(folder.resolve("sweep.svg"));
             assertEquals(honest, Results.from(folder.resolve("sweep.svg")).mean("off", "sgd", "attackSuccess"), 1e-12);
+        }
+    }
+
+    @Test
+    void aSweepMeasuresAttackSuccessWhereAFactorAddsNoAttack() {
+        Sweep sweep = Sweep.of(RING)
+                .setting("none", e -> e)
+                .setting("backdoor", e -> e.attack(1, new Backdoor(0)))
+                .setting("flip", e -> e.attack(1, new SignFlip()))
+                .algorithm("sgd", e -> e)
+                .seeds(0);
+        Results all = sweep.run(2);
+        double honest = successWithoutAttack(0);
+
+        assertEquals(honest, all.mean("none", "sgd", "attackSuccess"), 1e-12);
+        assertTrue(all.mean("flip", "sgd", "attackSuccess") >= 0);
+        assertEquals(honest, sweep.where("setting", "none").run(2).mean("none", "sgd", "attackSuccess"), 1e-12);
+    }
+
+    @Test
+    void aCellWithoutAnAttackMeasuresThatOfTheNearestCell() {
+        Results results = Sweep.of(RING)
+                .setting("0", e -> e.attack(1, new Backdoor(0)))
+                .setting("3", e -> e.attack(1, new Backdoor(3)))
+                .algorithm("on", e -> e)
+                .algorithm("off", e -> e.withoutAttack())
+                .seeds(0)
+                .run(2);
+
+        assertNotEquals(successWithoutAttack(0), successWithoutAttack(3));
+        assertEquals(successWithoutAttack(0), results.mean("0", "off", "attackSuccess"), 1e-12);
+        assertEquals(successWithoutAttack(3), results.mean("3", "off", "attackSuccess"), 1e-12);
+    }
+
+    private static double successWithoutAttack(int target) {
+        try (Run run = RING.metric(new AttackSuccess(new Backdoor(target))).run(2)) {
+            return run.value("attackSuccess");
+        }
+    }
+
+    @Test
+    void aMetricThatIsMeasuredOnceCannotTakeABuiltInName() {
+        try (Run run = RING.run(0)) {
+            assertEquals(
+                    "measure(metric) needs a name of its own, got \"accuracy\", which is built in; rename it",
+                    refusal(() -> run.measure(Metric.of("accuracy", now -> 42))));
+            assertEquals(4, run.measure(new TrainingLoss()).rowCount());
+        }
+    }
+
+    @Test
+    void aTargetOnASampleHasAnotherName() {
+        String target = "rounds until accuracy >= 0.3", sampled = target + " on the sample";
+        String refusal = '"' + target
+                + "\" needs the whole test set and all clients, got a test sample of 20; ask for \"" + sampled + '"';
+        Experiment quick = RING.evaluateOn(20);
+        Results results = Sweep.of(quick)
+                .setting("s", e -> e)
+                .algorithm("a", e -> e)
+                .seeds(0)
+                .run(20);
+        try (Run run = quick.run(20);
+                Run everyRound = quick.evaluateEvery(1).run(20)) {
+            int first = everyRound.history().rows().stream()
+                    .filter(row -> row.mean("accuracy") >= 0.3 - 1e-9)
+                    .findFirst()
+                    .orElseThrow()
+                    .round();
+
+            assertEquals(refusal, refusal(() -> run.value(target)));
+            assertEquals(refusal, refusal(() -> results.mean("s", "a", target)));
+            assertEquals(first, run.value(sampled));
+            assertEquals(first, results.mean("s", "a", sampled));
+            assertEquals(0, run.value("rounds until consensusDistance <= 1"));
         }
     }
 }

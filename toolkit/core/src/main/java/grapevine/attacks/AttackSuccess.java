@@ -12,7 +12,7 @@ import java.util.Map;
  *
  * <pre>{@code Experiment.ring(8).metric(new AttackSuccess(new Backdoor(0))).run(20).value("attackSuccess")}</pre>
  *
- * <p>A sweep adds it to the runs whose factors have taken its experiment's attack away.
+ * <p>A sweep in which some cells poison data adds it to the others, with the attack of the most similar cell.
  *
  * @param attack one that poisons data
  */

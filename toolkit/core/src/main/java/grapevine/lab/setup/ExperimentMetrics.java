@@ -11,6 +11,7 @@ import grapevine.tasks.Classification;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
@@ -50,13 +51,23 @@ public final class ExperimentMetrics {
 
     /** Lets the task of a run that poisons no data measure the {@code attackSuccess} of the last of some experiments on its data. */
     public static void keepAttackSuccess(Setup setup, Task task, Stream<Setup> others) {
-        if (!(task instanceof Classification classes && setup.learning() instanceof FromData own)) return;
-        others.filter(other ->
+        if (task instanceof Classification classes) lastPoisoning(setup, others).ifPresent(classes::measureSuccessOf);
+    }
+
+    /** The attack of the last of some experiments that poisons the data of this one. */
+    public static Optional<Poisoning> lastPoisoning(Setup setup, Stream<Setup> others) {
+        if (!(setup.learning() instanceof FromData own)) return Optional.empty();
+        return others.filter(other ->
                         other.learning() instanceof FromData from && from.data().equals(own.data()))
-                .map(Setup::attackers)
-                .filter(attackers -> attackers != null && attackers.underlying() instanceof Poisoning)
-                .reduce((earlier, later) -> later)
-                .ifPresent(attackers -> classes.measureSuccessOf((Poisoning) attackers.underlying()));
+                .flatMap(other -> poisoning(other).stream())
+                .reduce((earlier, later) -> later);
+    }
+
+    /** Empty if the experiment poisons no data. */
+    public static Optional<Poisoning> poisoning(Setup setup) {
+        return setup.attackers() != null && setup.attackers().underlying() instanceof Poisoning attack
+                ? Optional.of(attack)
+                : Optional.empty();
     }
 
     /** One measurement with a statistic or an axis. */

@@ -2,15 +2,12 @@ package grapevine.lab.sweeps;
 
 import static grapevine.base.Records.require;
 
-import grapevine.attacks.AttackSuccess;
 import grapevine.base.Changeable;
 import grapevine.charts.tidy.Factor;
 import grapevine.charts.tidy.Level;
 import grapevine.core.History;
 import grapevine.core.LocalWork;
-import grapevine.core.Metric;
 import grapevine.core.measures.MetricTable;
-import grapevine.data.Poisoning;
 import grapevine.graph.Topology;
 import grapevine.lab.experiments.ExperimentSettings;
 import grapevine.lab.report.Goal;
@@ -19,7 +16,6 @@ import grapevine.lab.setup.Setup;
 import grapevine.lab.store.SweepParts;
 import grapevine.lab.trials.Job;
 import grapevine.lab.trials.RunPlaces;
-import grapevine.simulation.Observation;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * What a sweep runs, as plain data: the user's changes have been applied, and all has been checked that needs no data.
@@ -69,12 +64,12 @@ public record SweepPlan(
     /** The plan for runs of at most so many rounds. */
     public static SweepPlan of(SweepSettings sweep, int rounds) {
         Arguments.requireRounds(rounds);
+        PoisonedCells poisoned = PoisonedCells.of(sweep);
         List<List<ExperimentSettings>> cells = IntStream.range(
                         0, (int) sweep.design().size())
                 .mapToObj(cell -> sweep.variants(cell).stream()
-                        .map(one -> sweep.listed().isEmpty()
-                                ? keepingAttackSuccess(sweep.base().setup(), one)
-                                : one)
+                        .map(one ->
+                                poisoned.withAttackSuccess(one, sweep.design().levels(cell)))
                         .toList())
                 .toList();
         check(sweep, cells);
@@ -145,18 +140,6 @@ public record SweepPlan(
                 sweep.steps() % training.localSteps() == 0,
                 "runSteps(steps) needs a multiple of localSteps(" + training.localSteps() + "), got " + sweep.steps());
         return sweep.steps() / training.localSteps();
-    }
-
-    /** A factor that takes an attack away leaves its metric. */
-    private static ExperimentSettings keepingAttackSuccess(Setup base, ExperimentSettings cell) {
-        List<Metric> metrics = cell.setup().observation().metric();
-        if (base.attack() == null
-                || !(base.attack().underlying() instanceof Poisoning attack)
-                || cell.setup().attackers() != null
-                || metrics.stream().anyMatch(AttackSuccess.class::isInstance)) return cell;
-        return cell.choose(Observation::metric)
-                .to(Stream.concat(metrics.stream(), Stream.of(new AttackSuccess(attack)))
-                        .toList());
     }
 
     private static void check(SweepSettings sweep, List<List<ExperimentSettings>> cells) {
