@@ -55,10 +55,13 @@ record SweepChoices(SweepSettings sweep, List<ExperimentSettings> experiments) {
         String replacing = sweep.rates().length > 0
                 ? "rates(grid)"
                 : sweep.tuned().isEmpty() ? "a factor that replaces it" : "ratesOf(results)";
-        // The experiment's own klAdam(eta) is where tuning starts from, but a factor's is meant for this sweep.
-        Stream<Double> named = experiments.stream()
-                .map(ExperimentSettings::namedRate)
-                .filter(rate -> !Objects.equals(rate, sweep.base().namedRate()));
+        // The experiment's own klAdam(eta) may serve other runs, but a factor's is meant for this sweep.
+        SweepSettings unrated = sweep.with(SweepSettings::base)
+                .to(sweep.base().with(ExperimentSettings::namedRate).to(null));
+        Stream<Double> named = IntStream.range(0, (int) sweep.design().size())
+                .mapToObj(unrated::variants)
+                .flatMap(List::stream)
+                .map(ExperimentSettings::namedRate);
         Stream<Double> chosen = Stream.concat(
                         experiments.stream(), Stream.of(sweep.base()).filter(base -> sweep.whole() == null))
                 .filter(one -> one.setup().hasLearningRate())
