@@ -10,7 +10,11 @@ import grapevine.algorithms.AdomPlus;
 import grapevine.algorithms.GossipSgd;
 import grapevine.algorithms.LocalOnly;
 import grapevine.algorithms.Monna;
+import grapevine.attacks.LabelFlip;
 import grapevine.attacks.SignFlip;
+import grapevine.channel.Choco;
+import grapevine.channel.Quantized;
+import grapevine.channel.TopK;
 import grapevine.core.Algorithm;
 import grapevine.core.ClientAlgorithm;
 import grapevine.core.Federation;
@@ -19,6 +23,7 @@ import grapevine.data.Digits;
 import grapevine.graph.UniformWeights;
 import grapevine.schedules.CosineDecay;
 import grapevine.tasks.Quadratic;
+import grapevine.training.GradientClipping;
 import grapevine.training.Momentum;
 import java.nio.file.Path;
 import java.util.List;
@@ -77,6 +82,9 @@ class UnusedChoicesTest {
                 "Momentum needs clients that learn, got consensusOnly()" + ONE,
                 () -> RING.consensusOnly().trainWith(new Momentum(0.9)).run(0));
         refused(
+                "GradientClipping needs clients that learn, got consensusOnly()" + ONE,
+                () -> RING.consensusOnly().trainWith(new GradientClipping(1)).run(0));
+        refused(
                 "untilRound(round) needs to lie after the fork at round 5, got 3; rounds count from the start of the first run",
                 () -> RING.run(5).fork(e -> e.attack(1, new SignFlip().untilRound(3))));
         assertEquals(
@@ -88,14 +96,60 @@ class UnusedChoicesTest {
     }
 
     @Test
-    void whatAShippedAlgorithmDoesNotUseIsRefusedAfterOneRound() {
+    void aRateInTheNameOfAnAlgorithmNeedsClientsThatLearn() {
+        String refusal = "gossipSgd(0.1) needs clients that learn, got consensusOnly()" + ONE;
+
+        refused(refusal, () -> RING.gossipSgd(0.1).consensusOnly().run(0));
+        refused(refusal, () -> RING.consensusOnly().gossipSgd(0.1).run(0));
+        RING.gossipSgd(0.1).consensusOnly().gossipSgd().run(0).close();
+    }
+
+    @Test
+    void anAttackOnMessagesNeedsMessages() {
+        Experiment flipped = SMALL.attack(1, new SignFlip()),
+                poisoned = SMALL.attack(1, new LabelFlip()),
+                alone = flipped.algorithm(new LocalOnly());
+        String refusal = "attack(1, new SignFlip()) needs an algorithm that sends messages, got LocalOnly" + ONE;
+
+        refused(refusal, () -> alone.run(0));
+        refused(refusal, () -> Experiment.compare(poisoned, alone));
+        Experiment.compare(flipped, alone).close();
+        try (Run run = poisoned.algorithm(new LocalOnly()).run(1)) {
+            refused(refusal, () -> run.fork(e -> e.attack(1, new SignFlip())));
+        }
+    }
+
+    @Test
+    void aServerRefusesTheGammaOfACompressionBeforeTheFirstRound() {
+        String needs = " needs neighbours that mix their models, got a server; choose the gamma 1";
+
+        refused("the gamma of new Choco(new Quantized(4), 0.5)" + needs, () -> SMALL.channel(
+                        c -> c.compress(new Choco(new Quantized(4), 0.5)))
+                .run(0));
+        refused("the gamma of new TopK(0.5, 0.2)" + needs, () -> SMALL.channel(c -> c.compress(new TopK(0.5, 0.2)))
+                .run(0));
+        SMALL.channel(c -> c.compress(new Choco(new Quantized(4), 1))).run(1).close();
+    }
+
+    @Test
+    void whatTheModelOrAMissingRateShowsIsRefusedBeforeTheFirstRound() {
+        String noStatistics = "localStatistics() needs batch normalisation, got a model without it" + ONE;
+
+        refused(noStatistics, () -> SMALL.localStatistics().run(0));
+        refused(
+                noStatistics,
+                () -> SMALL.localStatistics().algorithm(new TwoSteps(0.1)).run(0));
         refused(NO_SCHEDULE + "AdomPlus" + ONE, () -> RING.algorithm(new AdomPlus())
                 .schedule(new CosineDecay(9))
-                .run(1_000_000));
-        assertEquals(1, Run.failed().rounds());
+                .run(0));
+    }
+
+    @Test
+    void whatAShippedAlgorithmDoesNotUseIsRefusedAfterOneRound() {
         refused(
-                "localStatistics() needs batch normalisation, got a model without it" + ONE,
-                () -> SMALL.localStatistics().run(1));
+                "mixing(weights) needs a merge that uses the weights, got Monna" + ONE,
+                () -> RING.algorithm(new Monna()).mixing(new UniformWeights()).run(1_000_000));
+        assertEquals(1, Run.failed().rounds());
     }
 
     @Test
@@ -162,6 +216,10 @@ class UnusedChoicesTest {
         refused(
                 needs + "rates(grid)" + ONE,
                 () -> plain.algorithm("KL", e -> e.klAdam(0.5)).rates(0.1).run(1));
+        refused(needs + "rates(grid)" + ONE, () -> Sweep.of(RING.gossipSgd(0.5))
+                .algorithm("KL", e -> e.klAdam(0.5))
+                .rates(0.1)
+                .run(1));
         assertEquals(
                 0.1,
                 Sweep.of(RING.klAdam(0.5))

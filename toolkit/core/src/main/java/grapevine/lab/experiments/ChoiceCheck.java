@@ -2,6 +2,7 @@ package grapevine.lab.experiments;
 
 import grapevine.lab.code.CodeHash;
 import grapevine.lab.experiments.ChoiceUses.Need;
+import grapevine.lab.experiments.ChoiceUses.OfModel;
 import grapevine.lab.setup.ForkRules;
 import grapevine.lab.setup.Lineage;
 import grapevine.lab.setup.Setup;
@@ -69,10 +70,13 @@ public final class ChoiceCheck {
         new ChoiceCheck(List.of(after), call -> !earlier.contains(call)).byTrial(0);
     }
 
-    /** Decides by the only experiment's own run: after its first round, or for a user's algorithm when a call has ended. */
+    /** Decides by the only experiment's own run: at its start, after its first round, or for a user's algorithm when a call has ended. */
     public void observe(ObservedRun observed) {
         if (open.isEmpty()) return;
         Simulation<?> run = observed.loop().get();
+        for (Map<Integer, List<Need>> users : open.values())
+            for (Need need : users.get(0))
+                if (need.shown() instanceof OfModel model && !model.test(run)) refuse(need.refusal());
         if (run.round() == 0 || !(isShipped(0) || observed.usage().complete())) return;
         closeUsed(0, run);
         try {

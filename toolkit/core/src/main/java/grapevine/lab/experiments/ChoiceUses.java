@@ -16,6 +16,7 @@ import grapevine.core.Task;
 import grapevine.core.TrainingOption;
 import grapevine.core.traits.PlainGossip;
 import grapevine.core.traits.SendsNothing;
+import grapevine.data.Poisoning;
 import grapevine.graph.EpidemicLearning;
 import grapevine.graph.Participants;
 import grapevine.graph.Topology;
@@ -25,11 +26,13 @@ import grapevine.lab.setup.FromData;
 import grapevine.lab.setup.OwnTask;
 import grapevine.lab.setup.Setup;
 import grapevine.lab.setup.TaskStarts;
+import grapevine.simulation.Attackers;
 import grapevine.simulation.Simulation;
 import grapevine.simulation.Training;
 import grapevine.simulation.plan.TrainingSettings;
 import grapevine.simulation.state.AlgorithmUsage.Sent;
 import grapevine.tasks.Agreement;
+import grapevine.training.GradientClipping;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +53,9 @@ final class ChoiceUses {
      */
     record Need(String call, String refusal, boolean possible, Predicate<Simulation<?>> shown) {}
 
+    /** What a run shows before its first round. */
+    interface OfModel extends Predicate<Simulation<?>> {}
+
     private final List<Need> needs = new ArrayList<>();
     private final Setup setup;
     private final String algorithm;
@@ -66,6 +72,7 @@ final class ChoiceUses {
     static List<Need> of(ExperimentSettings experiment) {
         ChoiceUses uses = new ChoiceUses(experiment.setup());
         if (experiment.rate() != null) uses.ofRate("learningRate(" + experiment.rate() + ")");
+        if (experiment.namedRate() != null) uses.ofNamedRate(experiment.namedRate());
         uses.ofNetwork();
         uses.ofMessages(uses.setup.channel());
         uses.ofTraining(uses.setup.training());
@@ -93,6 +100,10 @@ final class ChoiceUses {
         needsLearning(call);
     }
 
+    private void ofNamedRate(double rate) {
+        needsLearning(call(Character.toLowerCase(algorithm.charAt(0)) + algorithm.substring(1), rate));
+    }
+
     private void needsLearning(String call) {
         needs(call, "clients that learn", "consensusOnly()", !onlyAverages);
     }
@@ -107,7 +118,10 @@ final class ChoiceUses {
         ofClients.stream()
                 .filter(call -> call.matches("(split|link|trigger)\\(.*"))
                 .forEach(ofMessages::add);
-        if (setup.attack() != null) ofClients.add("attack(clients, attack)"); // it also decides who is measured
+        Attackers some = setup.attack();
+        if (some != null)
+            (some.underlying() instanceof Poisoning ? ofClients : ofMessages)
+                    .add("attack(" + some.clients() + ", " + Text.of(some.attack()) + ")");
         if (setup.graphs() != null) (setup.served() ? ofClients : ofMessages).add(call("graphs", setup.graphs()));
         if (setup.mixing() != null) ofMessages.add("mixing(weights)");
         if (setup.consensus() != null) ofMessages.add(call("consensus", setup.consensus()));
@@ -185,12 +199,13 @@ final class ChoiceUses {
         needs(call("compress", compression), what, "the integers of " + algorithm, sends(Sent::compressed));
         if (compression instanceof Choco choco && hasChosenStep(choco.compressor()))
             needs(gamma + Text.of(choco.compressor()), "to be the only one", "that of Choco", false);
-        if (hasChosenStep(compression) && !(compression instanceof Choco)) // which cannot be made without one
-        needs(
-                    gamma + Text.of(compression),
-                    "neighbours that mix their models",
-                    setup.served() ? "a server" : algorithm,
-                    sends(Sent::stepped));
+        if (!hasChosenStep(compression)) return;
+        String call = gamma + Text.of(compression), got = setup.served() ? "a server" : algorithm;
+        needs.add(new Need(
+                call,
+                call + " needs neighbours that mix their models, got " + got + "; choose the gamma 1",
+                !setup.served(),
+                sends(Sent::stepped)));
     }
 
     /** False for a gamma that a constructor has filled in. */
@@ -207,12 +222,13 @@ final class ChoiceUses {
         // A user's schedule may cover only the rounds of its run, so it is asked for others only before a refusal.
         boolean asked = onlyAverages || CodeHash.isToolkit(schedule.getClass());
         if (!schedule.equals(new Training().schedule()) && (!asked || changesRate(schedule))) {
-            needsLearning(call("schedule", schedule));
-            needs(
-                    call("schedule", schedule),
-                    "an algorithm that calls round.scheduled(learningRate)",
-                    algorithm,
-                    run -> run.usage().scheduled() || !changesRate(schedule));
+            String call = call("schedule", schedule);
+            needsLearning(call);
+            needs.add(new Need(
+                    call,
+                    refusal(call, "an algorithm that calls round.scheduled(learningRate)", algorithm),
+                    setup.hasLearningRate() || !setup.hasCatalogueAlgorithm(),
+                    run -> run.usage().scheduled() || !changesRate(schedule)));
         }
         if (training.localSteps() > 1) {
             if (setup.timing().compute() == null) needsLearning(call("localSteps", training.localSteps()));
@@ -224,6 +240,7 @@ final class ChoiceUses {
         if (onGradients.isEmpty()) onGradients = TrainingSettings.needingGradients(training.trainWith(), false);
         for (TrainingOption option : training.trainWith())
             if (option instanceof LocalOptimizer
+                    || option instanceof GradientClipping
                     || (option instanceof LocalWork && setup.timing().compute() == null))
                 needsLearning(Text.name(option.getClass()));
         for (TrainingOption option : training.trainWith())
@@ -273,8 +290,7 @@ final class ChoiceUses {
                             || from.model() instanceof FromData.Own
                             || setup.algorithm() instanceof ClientAlgorithm);
         if (from.localStatistics())
-            needs("localStatistics()", "batch normalisation", "a model without it", run -> run.task()
-                    .statistics()
-                    .local());
+            needs("localStatistics()", "batch normalisation", "a model without it", (OfModel)
+                    run -> run.task().statistics().local());
     }
 }

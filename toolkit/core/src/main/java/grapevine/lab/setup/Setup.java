@@ -270,10 +270,15 @@ public record Setup(
         return Records.components((Record) algorithm).get("learningRate") instanceof Double;
     }
 
+    /** Whether the algorithm is one of {@code grapevine.algorithms}, and so neither a user's nor a wrapper of one. */
+    public boolean hasCatalogueAlgorithm() {
+        return algorithm.getClass().getPackageName().equals(GossipSgd.class.getPackageName());
+    }
+
     /** The refusal of a hyperparameter that the algorithm does not have. */
     public String lacking(String name) {
         Class<?> type = algorithm.getClass();
-        String remedy = type.getPackageName().equals(GossipSgd.class.getPackageName())
+        String remedy = hasCatalogueAlgorithm()
                 ? ""
                 : "; name the component " + name + ", as in record " + type.getSimpleName() + "(double " + name
                         + ", ...)";
