@@ -52,7 +52,7 @@ class PlanContentsTest {
     }
 
     private static List<String> rareWords(Source sample) {
-        return PeerSetups.ofSample(study(sample)).rareWords();
+        return PeerSetups.ofSample(study(sample), 1).rareWords();
     }
 
     @Test
@@ -77,7 +77,7 @@ class PlanContentsTest {
                 "outcome: 2 classes, \"ill\", \"well\"",
                 "marks for a missing value: \"-9\"",
                 "corrections in ward: \"Ost\", \"east\"");
-        assertEquals(expected, PeerSetups.ofSample(study).carried());
+        assertEquals(expected, PeerSetups.ofSample(study, 1).carried());
         assertEquals(expected, planOf(study, folder).carried());
     }
 
@@ -87,7 +87,7 @@ class PlanContentsTest {
 
     @Test
     void aPlanListsItsWordsSorted() {
-        for (PeerSetup setup : List.of(planOf(study(wards()), folder), PeerSetups.ofSample(study(wards()))))
+        for (PeerSetup setup : List.of(planOf(study(wards()), folder), PeerSetups.ofSample(study(wards()), 1)))
             assertEquals(
                     "word: 3 words, \"east\", \"north\", \"west\"; the most frequent is \"west\"",
                     setup.carried().get(0));
@@ -97,7 +97,7 @@ class PlanContentsTest {
     void aPlanOfAnOwnBlockOrOfRelease040KeepsTheOrderOfTheWordsAndSaysSo() {
         Experiment own = study(wards()).model(new Experts(2, 4, 2));
         for (PeerSetup setup :
-                List.of(planOf(own, folder), PeerSetups.ofSample(own), earlierPlanOf(study(wards()), folder)))
+                List.of(planOf(own, folder), PeerSetups.ofSample(own, 1), earlierPlanOf(study(wards()), folder)))
             assertEquals(
                     "word: 3 words, \"west\", \"east\", \"north\"; the most frequent is \"west\"; their order can give"
                             + " away the sample's first rows",
@@ -128,8 +128,8 @@ class PlanContentsTest {
     void tasksAndPublicDataCarryNothing() {
         for (Experiment open :
                 List.of(Experiment.complete(2), Experiment.complete(2).consensusOnly())) {
-            assertEquals(List.of(), PeerSetups.ofSample(open).carried());
-            assertEquals(List.of(), PeerSetups.ofSample(open).rareWords());
+            assertEquals(List.of(), PeerSetups.ofSample(open, 1).carried());
+            assertEquals(List.of(), PeerSetups.ofSample(open, 1).rareWords());
         }
     }
 
@@ -138,7 +138,7 @@ class PlanContentsTest {
         for (int visits : new int[] {3, 10}) {
             Csv sample = sample(40 * visits, k -> "Patient " + k % 40).words("word");
             assertTrue(rareWords(sample).get(0).contains("40 of them occur in at most " + visits + " of"));
-            assertTrue(PeerSetups.ofSample(study(sample))
+            assertTrue(PeerSetups.ofSample(study(sample), 1)
                     .carried()
                     .get(0)
                     .matches("word: 40 words, (\"Patient \\d+\"[,;] ){40}the most .*"));
@@ -188,8 +188,10 @@ class PlanContentsTest {
         assertTrue(TrainedModel.load(file, block)
                 .toString()
                 .endsWith("; epsilon 1.24 at delta 1.0E-5 for the examples of its own site\nNot this."));
-        assertTrue(
-                PeerSetups.ofSample(study.startFrom(file)).carried().toString().contains("start weights"));
+        assertTrue(PeerSetups.ofSample(study.startFrom(file), 1)
+                .carried()
+                .toString()
+                .contains("start weights"));
         try (Run simulated = Experiment.complete(2)
                 .data(new Csv(rows, "outcome"))
                 .model(block)

@@ -61,7 +61,7 @@ final class RecordedSite implements RealPeer {
     }
 
     private static PeerSetup planOf(Experiment experiment, Path folder, boolean sorted) {
-        PeerSetup author = PeerSetups.ofSample(experiment);
+        PeerSetup author = PeerSetups.ofSample(experiment, 1);
         try (PeerSimulation start = PeerSimulation.of(author.plan(), author.start(), null)) {
             Task task = start.simulation().task();
             float[] row = start.simulation().model(0);

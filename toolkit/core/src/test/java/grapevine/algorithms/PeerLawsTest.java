@@ -45,7 +45,7 @@ class PeerLawsTest {
 
     /** The reason for which real peers refuse it. */
     private static Optional<String> refusal(Experiment experiment, int rounds) {
-        PeerSetup setup = PeerSetups.of(experiment);
+        PeerSetup setup = PeerSetups.of(experiment, 1);
         Plan plan = setup.plan();
         try {
             assertTrue(PeerSimulation.rehearse(plan, setup.start(), rounds) >= 0);
@@ -86,7 +86,7 @@ class PeerLawsTest {
                 return Map.of(1, new NDList(own.head().zerosLike().add(12)));
             }
         };
-        PeerSetup setup = PeerSetups.of(Experiment.complete(3).task(Agreement.from(3, 12, 30)));
+        PeerSetup setup = PeerSetups.of(Experiment.complete(3).task(Agreement.from(3, 12, 30)), 1);
         try (PeerSimulation peer = PeerSimulation.of(setup.plan(), setup.start(), hearsOnlyClientOne)) {
             peer.simulation().run(1, round -> {});
             assertEquals((2 * 3 + 12) / 3.0, peer.ownState().get("models")[0], 1e-12);

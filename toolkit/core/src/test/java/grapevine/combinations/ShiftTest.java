@@ -148,7 +148,7 @@ class ShiftTest {
     @Tag("slow")
     void whatCannotFollowIsRefused() {
         Experiment late = ring.shift(new SecondClass(3));
-        assertTrue(assertThrows(IllegalArgumentException.class, () -> PeerSetups.of(late))
+        assertTrue(assertThrows(IllegalArgumentException.class, () -> PeerSetups.of(late, 1))
                 .getMessage()
                 .contains("shift(shift)"));
         for (Experiment refused :

@@ -165,7 +165,7 @@ public final class PeerPlan {
         require(
                 sites.size() == clients(),
                 needsSites() + sites.size() + "; add site(name, address, publicKey, examples)");
-        PeerSetup setup = PeerSetups.ofSample(experiment);
+        PeerSetup setup = PeerSetups.ofSample(experiment, rounds);
         Plan plan = setup.plan();
         try (PeerSimulation start = PeerSimulation.of(plan, setup.start(), null)) {
             PeerSetup.Portable portable = setup.portable();

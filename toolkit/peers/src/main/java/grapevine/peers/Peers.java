@@ -75,7 +75,7 @@ public final class Peers {
      */
     public PeerRun run(int rounds) {
         Terms.requireRounds("run(rounds)", rounds);
-        PeerSetup setup = PeerSetups.of(experiment);
+        PeerSetup setup = PeerSetups.of(experiment, rounds);
         Plan plan = setup.plan();
         try (PeerSimulation measured = PeerSimulation.of(plan, setup.start(), null)) {
             Terms terms = Terms.rehearsed(setup, plan, rounds, timeout);

@@ -298,6 +298,15 @@ class PeerPlanTest {
     }
 
     @Test
+    void aPlanRefusesAChoiceThatItsRunWouldNotUse() throws IOException {
+        Experiment unused = fruit("ripe").localStatistics();
+        assertEquals(
+                "localStatistics() needs batch normalisation, got a model without it; leave out one of the two",
+                assertThrows(IllegalArgumentException.class, () -> plan(unused, 5, 80))
+                        .getMessage());
+    }
+
+    @Test
     void aPlanRefusesAMetricThatSitesWouldNotMeasure() throws IOException {
         Experiment measured = fruit("ripe").metric(new TrainingLoss());
         assertTrue(assertThrows(IllegalArgumentException.class, () -> plan(measured, 5, 80))

@@ -10,6 +10,7 @@ import grapevine.Experiment;
 import grapevine.Run;
 import grapevine.algorithms.GossipSgd;
 import grapevine.algorithms.GradientTracking;
+import grapevine.algorithms.Monna;
 import grapevine.algorithms.PushSum;
 import grapevine.attacks.SignFlip;
 import grapevine.channel.Quantized;
@@ -23,6 +24,7 @@ import grapevine.data.Standardised;
 import grapevine.data.TextFiles;
 import grapevine.graph.RandomEdges;
 import grapevine.graph.Topology;
+import grapevine.graph.UniformWeights;
 import grapevine.inference.TrainedModel;
 import grapevine.privacy.DpSgd;
 import grapevine.tasks.Models;
@@ -239,6 +241,19 @@ class PeersTest {
         assertTrue(
                 message.matches("peer \\d has stopped: round 1\\d: the state of client \\d is not finite; .*"),
                 message);
+    }
+
+    @Test
+    void aChoiceThatPeersWouldNotUseIsRefused(@TempDir Path logs) {
+        Map.of(
+                        BOWLS.differentStarts(), "differentStarts() needs a random start",
+                        BOWLS.algorithm(new Monna()).mixing(new UniformWeights()), "mixing(weights) needs a merge",
+                        BOWLS.tensorBoard(logs), "real peers need an experiment without logs, got tensorBoard(folder)")
+                .forEach((experiment, needed) -> {
+                    String message = assertThrows(IllegalArgumentException.class, () -> peers(experiment, 2))
+                            .getMessage();
+                    assertTrue(message.startsWith(needed), message);
+                });
     }
 
     @Test

@@ -40,6 +40,7 @@ import grapevine.inference.models.SortedCategories;
 import grapevine.inference.models.SpentPrivacy;
 import grapevine.inference.models.WarmStart;
 import grapevine.lab.code.Text;
+import grapevine.lab.experiments.ChoiceCheck;
 import grapevine.lab.experiments.ExperimentSettings;
 import grapevine.lab.migration.Migrations;
 import grapevine.lab.setup.ExperimentText;
@@ -75,28 +76,32 @@ public final class PeerSetups {
 
     private PeerSetups() {}
 
-    /** The settings of an experiment. */
-    public static PeerSetup of(Facade<ExperimentSettings> experiment) {
-        return of(Facades.inside(experiment).setup());
+    /** The settings of an experiment that is to do so many rounds. A choice that they would not use is refused. */
+    public static PeerSetup of(Facade<ExperimentSettings> experiment, int rounds) {
+        return of(Facades.inside(experiment), rounds);
     }
 
-    private static PeerSetup of(Setup setup) {
+    private static PeerSetup of(ExperimentSettings experiment, int rounds) {
+        Setup setup = experiment.setup();
+        require(
+                experiment.tensorBoard() == null,
+                "real peers need an experiment without logs, got tensorBoard(folder); leave it out");
         require(
                 setup.checkpointEvery() == null,
                 "real peers need to keep their own checkpoints, got checkpointEvery(rounds, path); leave it out");
         require(
                 !(setup.learning() instanceof FromData from) || from.shift() == null,
                 "real peers need data that stay as they are, got shift(shift); leave it out");
+        ChoiceCheck.ofGroup(List.of(experiment), rounds);
         return new Prepared(setup, setup.initialModel(), null);
     }
 
     /** The settings of an experiment whose data are only a plan's sample, which is public. */
-    public static PeerSetup ofSample(Facade<ExperimentSettings> experiment) {
-        Setup setup = Facades.inside(experiment).setup();
-        return of(
-                setup.learning() instanceof FromData from
-                        ? setup.with(Setup::learning).to(from.withPrivacy(Protection.NONE))
-                        : setup);
+    public static PeerSetup ofSample(Facade<ExperimentSettings> experiment, int rounds) {
+        ExperimentSettings given = Facades.inside(experiment);
+        if (!(given.setup().learning() instanceof FromData from)) return of(given, rounds);
+        Setup unprotected = given.setup().with(Setup::learning).to(from.withPrivacy(Protection.NONE));
+        return of(given.with(ExperimentSettings::setup).to(unprotected), rounds);
     }
 
     /** What {@link PeerSetup#packFor} made. It runs the code in it. */
