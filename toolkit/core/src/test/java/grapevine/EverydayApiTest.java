@@ -95,6 +95,7 @@ class EverydayApiTest {
         List<String> code = Stream.concat(
                         onThePage("(?s)```java\n(.*?)```").map(block -> block.group(1)),
                         onThePage(EXPLAINED).map(call -> call.group(1) + ";"))
+                .map(cell -> cell.replaceFirst("^experiment(?=\\.(task|consensusOnly)\\()", "Experiment.ring(8)"))
                 .toList();
         try (NotebookCells cells = new NotebookCells()) {
             for (String cell : code)
