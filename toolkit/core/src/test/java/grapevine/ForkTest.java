@@ -280,12 +280,12 @@ class ForkTest {
 
     @Test
     void aForkedRunPrintsAsItsCode() {
-        Run run = Experiment.ring(8).consensusOnly().channel(c -> c.drop(0.1)).run(3);
+        Run run = Experiment.ring(8).model("softmax").channel(c -> c.drop(0.1)).run(3);
         Run fork = run.fork(e -> e.gossipSgd(0.03).channel(c -> c.delay(1)))
                 .run(2)
                 .fork(e -> e.topology(Topology.complete(8)).consensus(new TrimmedMean(1)));
         assertEquals(
-                "Experiment.ring(8).channel(c -> c.drop(0.1)).consensusOnly().gossipSgd().run(3)"
+                "Experiment.ring(8).channel(c -> c.drop(0.1)).model(\"softmax\").gossipSgd().run(3)"
                         + ".fork(e -> e.channel(c -> c.delay(1)).learningRate(0.03)).run(2)"
                         + ".fork(e -> e.topology(Topology.complete(8)).consensus(new TrimmedMean()))",
                 fork.toString());

@@ -94,14 +94,12 @@ class TensorBoardTest {
 
     @Test
     void aRunWritesWhileItRunsAndGoesOnInItsFile() {
-        Run run = RING.tensorBoard(logs()).learningRate(0.5).gossipSgd(0.1).run(0);
+        Run run = RING.tensorBoard(logs()).gossipSgd().run(0);
         Insides.of(run)
                 .run(3, round -> assertEquals(List.of(round < 2 ? List.of(0) : List.of(0, 2)), steps("cost/bytes")));
         run.run(3);
         assertEquals(List.of(List.of(0, 2, 3, 4, 6)), steps("cost/bytes"));
-        assertEquals(
-                RING.gossipSgd(0.1).run(6).history().rows().size(),
-                run.history().rows().size());
+        assertEquals(RING.run(6).history().rows().size(), run.history().rows().size());
     }
 
     @Test

@@ -11,6 +11,7 @@ import grapevine.attacks.GaussianNoise;
 import grapevine.attacks.InnerProductManipulation;
 import grapevine.attacks.LabelFlip;
 import grapevine.attacks.SignFlip;
+import grapevine.base.Facades;
 import grapevine.consensus.ConsensusLawsTest;
 import grapevine.core.Algorithm;
 import grapevine.core.Attack;
@@ -45,10 +46,9 @@ class PeerLawsTest {
 
     /** The reason for which real peers refuse it. */
     private static Optional<String> refusal(Experiment experiment, int rounds) {
-        PeerSetup setup = PeerSetups.of(experiment, 1);
-        Plan plan = setup.plan();
+        Plan plan = Facades.inside(experiment).setup().plan();
         try {
-            assertTrue(PeerSimulation.rehearse(plan, setup.start(), rounds) >= 0);
+            assertTrue(PeerSimulation.rehearse(plan, null, rounds) >= 0);
             return Optional.empty();
         } catch (IllegalArgumentException refused) {
             return Optional.of(refused.getMessage());
