@@ -3,6 +3,7 @@ package grapevine;
 import static grapevine.fixtures.SmallTasks.refused;
 import static grapevine.fixtures.StandardError.warningsOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.ndarray.NDArray;
@@ -20,12 +21,14 @@ import grapevine.core.ClientAlgorithm;
 import grapevine.core.Federation;
 import grapevine.core.Round;
 import grapevine.data.Digits;
+import grapevine.graph.Topology;
 import grapevine.graph.UniformWeights;
 import grapevine.schedules.CosineDecay;
 import grapevine.tasks.Quadratic;
 import grapevine.training.GradientClipping;
 import grapevine.training.Momentum;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -129,6 +132,30 @@ class UnusedChoicesTest {
         refused("the gamma of new TopK(0.5, 0.2)" + needs, () -> SMALL.channel(c -> c.compress(new TopK(0.5, 0.2)))
                 .run(0));
         SMALL.channel(c -> c.compress(new Choco(new Quantized(4), 1))).run(1).close();
+    }
+
+    /** Averages with one of its neighbours. */
+    record ByMessages(double learningRate) implements ClientAlgorithm {
+        @Override
+        public void round(Federation all) {
+            all.clients(me -> {
+                me.model().train(learningRate);
+                me.sendTo(me.id() ^ 1, "model", me.model().weights());
+            });
+            all.clients(me ->
+                    me.model().set(me.inbox("model").weightedMean(me.model().weights())));
+        }
+    }
+
+    @Test
+    void aGammaActsOnModelsThatAreSentToSingleNeighbours() {
+        Experiment ring = SMALL.topology(Topology.ring(4)).algorithm(new ByMessages(0.1));
+        try (Run half = ring.channel(c -> c.compress(new Choco(new Quantized(4), 0.5)))
+                        .run(2);
+                Run whole = ring.channel(c -> c.compress(new Choco(new Quantized(4), 1)))
+                        .run(2)) {
+            assertFalse(Arrays.deepEquals(half.models(), whole.models()));
+        }
     }
 
     @Test

@@ -128,7 +128,9 @@ public final class UsageRecorder {
         changes++;
         // Messages show their weights, which none of the shipped algorithms looks at.
         weighted |= inbox ? !shipped : rules.how().map(Consensus::usesWeights).orElse(true);
-        boolean stepped = dense && IntStream.range(0, rules.kinds().size()).anyMatch(rules::correctsReceived);
+        boolean stepped = dense
+                ? IntStream.range(0, rules.kinds().size()).anyMatch(rules::correctsReceived)
+                : plan.compressesBetweenClients();
         messages.put(
                 call,
                 inbox
