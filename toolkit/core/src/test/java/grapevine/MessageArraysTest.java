@@ -53,7 +53,7 @@ class MessageArraysTest {
             e -> e.channel(c -> c.staleness(2).reorder(0.3)).availability(a -> a.churn(0.2)),
             e -> e.channel(c -> c.reorder(0.3).compress(new TopK(0.5))).attack(1, new SignFlip()),
             e -> e.channel(c -> c.staleness(1).drop(0.2)).attack(1, new SignFlip().onUpdates()),
-            e -> e.channel(c -> c.delay(2).compress(new Choco(new Quantized(8), 0.5))),
+            e -> e.channel(c -> c.delay(2).compress(new Choco(new Quantized(8), 1))),
             e -> e.availability(a -> a.churn(0.3)));
 
     @TempDir

@@ -125,16 +125,18 @@ class TensorCompressionTest {
                 DIGITS.gossipSgd(0.1).asynchronous(),
                 DIGITS.algorithm(new Gossip(0.1)).channel(c -> c.drop(0.3)),
                 SERVED.algorithm(new FedAvg(0.1)),
-                SERVED.algorithm(new Averaging(0.1))))
-            try (Run tensors = one.channel(c -> c.compress(new Choco(new Signs(), 0.5)))
+                SERVED.algorithm(new Averaging(0.1)))) {
+            double gamma = one.topology().participants() > 0 ? 1 : 0.5;
+            try (Run tensors = one.channel(c -> c.compress(new Choco(new Signs(), gamma)))
                             .run(3);
-                    Run offsets = one.channel(c -> c.compress(new Choco(new ByOffsets(), 0.5)))
+                    Run offsets = one.channel(c -> c.compress(new Choco(new ByOffsets(), gamma)))
                             .run(3)) {
                 assertRows(offsets.models(), tensors.models(), 1e-7);
                 assertEquals(
                         offsets.history().last().bytes(),
                         tensors.history().last().bytes());
             }
+        }
     }
 
     @Test

@@ -119,7 +119,7 @@ final class EqualAlgorithms {
                                 new Qsgd(7),
                                 new RandomK(0.5),
                                 new TopK(0.3),
-                                new Choco(new Quantized(4), 0.5)),
+                                new Choco(new Quantized(4), served ? 1 : 0.5)),
                 "drop", List.of(0.2, 0.6),
                 "churn", List.of(0.2),
                 "localSteps", List.of(3),

@@ -43,7 +43,7 @@ record Trial(List<String> warnings, Outcome outcome) {
             boolean early = run[0] == null
                     || run[0].rounds() == 0
                     || run[0].history().last().messages() == 0
-                    || String.valueOf(e.getMessage()).endsWith("; leave out one of the two");
+                    || String.valueOf(e.getMessage()).matches(".*; (leave out one of the two|choose the gamma 1)");
             if (early && String.valueOf(e.getMessage()).matches("(?s).* needs? .*, got .*"))
                 return new Trial(List.of(), null);
             throw e;

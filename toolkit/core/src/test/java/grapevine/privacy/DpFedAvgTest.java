@@ -149,7 +149,7 @@ class DpFedAvgTest {
     @Test
     void errorFeedbackIsRefusedWhereEpsilonCreditsTheSampling() {
         Experiment drawn = still(20, 2, 400), all = still(8, 8, 160);
-        for (Compression memory : List.of(new TopK(0.1), new Choco(new RandomK(0.1), 0.1), new Halved())) {
+        for (Compression memory : List.of(new TopK(0.1), new Choco(new RandomK(0.1), 1), new Halved())) {
             String message = errorFeedback(memory.getClass().getSimpleName());
             UnaryOperator<Experiment> compress = e -> e.channel(c -> c.compress(memory));
             refused(message, () -> compress.apply(drawn).run(1));
