@@ -3,6 +3,7 @@ package grapevine;
 import static grapevine.fixtures.SmallTasks.refused;
 import static grapevine.fixtures.StandardError.warningsOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.ndarray.NDArray;
@@ -10,17 +11,24 @@ import grapevine.algorithms.AdomPlus;
 import grapevine.algorithms.GossipSgd;
 import grapevine.algorithms.LocalOnly;
 import grapevine.algorithms.Monna;
+import grapevine.attacks.LabelFlip;
 import grapevine.attacks.SignFlip;
+import grapevine.channel.Choco;
+import grapevine.channel.Quantized;
+import grapevine.channel.TopK;
 import grapevine.core.Algorithm;
 import grapevine.core.ClientAlgorithm;
 import grapevine.core.Federation;
 import grapevine.core.Round;
 import grapevine.data.Digits;
+import grapevine.graph.Topology;
 import grapevine.graph.UniformWeights;
 import grapevine.schedules.CosineDecay;
 import grapevine.tasks.Quadratic;
+import grapevine.training.GradientClipping;
 import grapevine.training.Momentum;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,6 +85,9 @@ class UnusedChoicesTest {
                 "Momentum needs clients that learn, got consensusOnly()" + ONE,
                 () -> RING.consensusOnly().trainWith(new Momentum(0.9)).run(0));
         refused(
+                "GradientClipping needs clients that learn, got consensusOnly()" + ONE,
+                () -> RING.consensusOnly().trainWith(new GradientClipping(1)).run(0));
+        refused(
                 "untilRound(round) needs to lie after the fork at round 5, got 3; rounds count from the start of the first run",
                 () -> RING.run(5).fork(e -> e.attack(1, new SignFlip().untilRound(3))));
         assertEquals(
@@ -88,14 +99,84 @@ class UnusedChoicesTest {
     }
 
     @Test
-    void whatAShippedAlgorithmDoesNotUseIsRefusedAfterOneRound() {
+    void aRateInTheNameOfAnAlgorithmNeedsClientsThatLearn() {
+        String refusal = "gossipSgd(0.1) needs clients that learn, got consensusOnly()" + ONE;
+
+        refused(refusal, () -> RING.gossipSgd(0.1).consensusOnly().run(0));
+        refused(refusal, () -> RING.consensusOnly().gossipSgd(0.1).run(0));
+        RING.gossipSgd(0.1).consensusOnly().gossipSgd().run(0).close();
+    }
+
+    @Test
+    void anAttackOnMessagesNeedsMessages() {
+        Experiment flipped = SMALL.attack(1, new SignFlip()),
+                poisoned = SMALL.attack(1, new LabelFlip()),
+                alone = flipped.algorithm(new LocalOnly());
+        String refusal = "attack(1, new SignFlip()) needs an algorithm that sends messages, got LocalOnly" + ONE;
+
+        refused(refusal, () -> alone.run(0));
+        refused(refusal, () -> Experiment.compare(poisoned, alone));
+        Experiment.compare(flipped, alone).close();
+        try (Run run = poisoned.algorithm(new LocalOnly()).run(1)) {
+            refused(refusal, () -> run.fork(e -> e.attack(1, new SignFlip())));
+        }
+    }
+
+    @Test
+    void aServerRefusesTheGammaOfACompressionBeforeTheFirstRound() {
+        String needs = " needs neighbours that mix their models, got a server; choose the gamma 1";
+
+        refused("the gamma of new Choco(new Quantized(4), 0.5)" + needs, () -> SMALL.channel(
+                        c -> c.compress(new Choco(new Quantized(4), 0.5)))
+                .run(0));
+        refused("the gamma of new TopK(0.5, 0.2)" + needs, () -> SMALL.channel(c -> c.compress(new TopK(0.5, 0.2)))
+                .run(0));
+        SMALL.channel(c -> c.compress(new Choco(new Quantized(4), 1))).run(1).close();
+    }
+
+    /** Averages with one of its neighbours. */
+    record ByMessages(double learningRate) implements ClientAlgorithm {
+        @Override
+        public void round(Federation all) {
+            all.clients(me -> {
+                me.model().train(learningRate);
+                me.sendTo(me.id() ^ 1, "model", me.model().weights());
+            });
+            all.clients(me ->
+                    me.model().set(me.inbox("model").weightedMean(me.model().weights())));
+        }
+    }
+
+    @Test
+    void aGammaActsOnModelsThatAreSentToSingleNeighbours() {
+        Experiment ring = SMALL.topology(Topology.ring(4)).algorithm(new ByMessages(0.1));
+        try (Run half = ring.channel(c -> c.compress(new Choco(new Quantized(4), 0.5)))
+                        .run(2);
+                Run whole = ring.channel(c -> c.compress(new Choco(new Quantized(4), 1)))
+                        .run(2)) {
+            assertFalse(Arrays.deepEquals(half.models(), whole.models()));
+        }
+    }
+
+    @Test
+    void whatTheModelOrAMissingRateShowsIsRefusedBeforeTheFirstRound() {
+        String noStatistics = "localStatistics() needs batch normalisation, got a model without it" + ONE;
+
+        refused(noStatistics, () -> SMALL.localStatistics().run(0));
+        refused(
+                noStatistics,
+                () -> SMALL.localStatistics().algorithm(new TwoSteps(0.1)).run(0));
         refused(NO_SCHEDULE + "AdomPlus" + ONE, () -> RING.algorithm(new AdomPlus())
                 .schedule(new CosineDecay(9))
-                .run(1_000_000));
-        assertEquals(1, Run.failed().rounds());
+                .run(0));
+    }
+
+    @Test
+    void whatAShippedAlgorithmDoesNotUseIsRefusedAfterOneRound() {
         refused(
-                "localStatistics() needs batch normalisation, got a model without it" + ONE,
-                () -> SMALL.localStatistics().run(1));
+                "mixing(weights) needs a merge that uses the weights, got Monna" + ONE,
+                () -> RING.algorithm(new Monna()).mixing(new UniformWeights()).run(1_000_000));
+        assertEquals(1, Run.failed().rounds());
     }
 
     @Test
@@ -162,6 +243,10 @@ class UnusedChoicesTest {
         refused(
                 needs + "rates(grid)" + ONE,
                 () -> plain.algorithm("KL", e -> e.klAdam(0.5)).rates(0.1).run(1));
+        refused(needs + "rates(grid)" + ONE, () -> Sweep.of(RING.gossipSgd(0.5))
+                .algorithm("KL", e -> e.klAdam(0.5))
+                .rates(0.1)
+                .run(1));
         assertEquals(
                 0.1,
                 Sweep.of(RING.klAdam(0.5))
