@@ -1,7 +1,7 @@
 package grapevine.core;
 
+import grapevine.base.SeededRandom;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
@@ -24,7 +24,7 @@ public record RandomStreams(long seed, Map<String, Function<long[], RandomGenera
         if (secret.containsKey(purpose)) return secret.get(purpose).apply(path);
         long mixed = scramble(seed ^ scramble(purpose.hashCode()));
         for (long part : path) mixed = scramble(mixed + 0x9E3779B97F4A7C15L * (part + 1));
-        return new SplittableRandom(mixed);
+        return new SeededRandom(mixed);
     }
 
     @Override

@@ -2,10 +2,10 @@ package grapevine.algorithms.internal;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.types.DataType;
+import grapevine.base.SeededRandom;
 import grapevine.core.Local;
 import java.util.Arrays;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /** Random generators for choices that each client makes in plain Java. */
@@ -18,7 +18,7 @@ public final class ClientRandom {
         double[] seeds =
                 local.gaussian(X.get(":, 0:1")).toType(DataType.FLOAT64, false).toDoubleArray();
         return Arrays.stream(seeds)
-                .<RandomGenerator>mapToObj(seed -> new SplittableRandom(Double.doubleToLongBits(seed)))
+                .<RandomGenerator>mapToObj(seed -> new SeededRandom(Double.doubleToLongBits(seed)))
                 .toList();
     }
 }

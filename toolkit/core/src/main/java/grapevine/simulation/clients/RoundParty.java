@@ -8,6 +8,7 @@ import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Block;
 import grapevine.base.Quoted;
+import grapevine.base.SeededRandom;
 import grapevine.checkpoint.parts.SavedNetwork.Use;
 import grapevine.core.Batch;
 import grapevine.core.FrozenWeights;
@@ -33,7 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.concurrent.CancellationException;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
@@ -265,7 +265,7 @@ abstract class RoundParty {
         long seed = random().nextLong();
         Shape whole = new Shape(shape);
         return RowBuffers.gaussian(
-                        manager(), new Shape(1, whole.size()), round.run().type, row -> new SplittableRandom(seed))
+                        manager(), new Shape(1, whole.size()), round.run().type, row -> new SeededRandom(seed))
                 .reshape(whole);
     }
 

@@ -3,10 +3,10 @@ package grapevine.privacy.internal.aggregation;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.types.Shape;
+import grapevine.base.SeededRandom;
 import grapevine.core.Consensus;
 import grapevine.core.arrays.RowBuffers;
 import grapevine.privacy.accounting.DrawsNoise;
-import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -25,7 +25,7 @@ public final class NoisyClippedMean implements Consensus, DrawsNoise {
      * @param noiseMultiplier the standard deviation of the noise, in units of {@code clip}
      */
     public NoisyClippedMean(double clip, double noiseMultiplier, long seed) {
-        this(clip, noiseMultiplier, () -> new SplittableRandom(seed));
+        this(clip, noiseMultiplier, () -> new SeededRandom(seed));
     }
 
     private NoisyClippedMean(double clip, double noiseMultiplier, Supplier<RandomGenerator> noise) {

@@ -4,6 +4,7 @@ import static grapevine.base.ArrayMath.doubles;
 import static grapevine.studies.internal.DoubleVectors.softmax;
 
 import grapevine.base.ArrayMath;
+import grapevine.base.SeededRandom;
 import grapevine.inference.models.StudyFile;
 import grapevine.studies.internal.Progress;
 import grapevine.studies.internal.SmallNet;
@@ -11,7 +12,6 @@ import grapevine.studies.internal.experts.Rows;
 import grapevine.tasks.models.Routing;
 import java.util.Arrays;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /**
@@ -36,7 +36,7 @@ public final class Flow {
     public record Generated(double[][] points, int[] experts) {}
 
     /** An untrained flow, which generates the Gaussian. */
-    Flow(double[] variances, int count, int units, SplittableRandom random) {
+    Flow(double[] variances, int count, int units, SeededRandom random) {
         this.variances = variances;
         this.units = units;
         dimensions = variances.length;
@@ -161,7 +161,7 @@ public final class Flow {
     }
 
     private Generated generate(int count, int topK, int[] among, long seed) {
-        SplittableRandom random = new SplittableRandom(seed);
+        SeededRandom random = new SeededRandom(seed);
         double[][] points = new double[count][dimensions];
         for (double[] point : points) Arrays.setAll(point, d -> random.nextGaussian());
         int[] last = new int[count];

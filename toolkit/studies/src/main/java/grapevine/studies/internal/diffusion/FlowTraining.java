@@ -5,13 +5,13 @@ import static grapevine.studies.internal.DoubleVectors.plus;
 import static grapevine.studies.internal.DoubleVectors.softmax;
 
 import grapevine.base.ArrayMath;
+import grapevine.base.SeededRandom;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
 import grapevine.studies.DecentralizedDiffusion;
 import grapevine.studies.internal.Adam;
 import java.util.Arrays;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.ml.clustering.DoublePoint;
 import org.apache.commons.math3.ml.clustering.KMeansPlusPlusClusterer;
@@ -25,7 +25,7 @@ public final class FlowTraining {
     private static final int ROUTER_SHARE = 4; // its batch is a quarter of that of all experts
 
     private final DecentralizedDiffusion method;
-    private final SplittableRandom random;
+    private final SeededRandom random;
     private final LatentSpace space;
     private final double[][] points, tested;
     private final int[] clusters;
@@ -38,7 +38,7 @@ public final class FlowTraining {
     /** Finds the latent space and the clusters from up to 5,000 random training examples. */
     public FlowTraining(DecentralizedDiffusion method, Dataset data, int steps, long seed) {
         this.method = method;
-        random = new SplittableRandom(seed);
+        random = new SeededRandom(seed);
         int[] order = order(data.train(), random.nextLong()), sample = first(order, SAMPLE);
         space = new LatentSpace(data.train().at(sample), method.dimensions());
         points = space.encode(data.train());
@@ -100,7 +100,7 @@ public final class FlowTraining {
     /** A point mixed with noise, (1), and the velocity that led there. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Noisy(double[] x, double t, double[] velocity) {
-        static Noisy of(double[] point, SplittableRandom random) {
+        static Noisy of(double[] point, SeededRandom random) {
             Noisy noisy = new Noisy(new double[point.length], 1 - random.nextDouble(), new double[point.length]);
             for (int d = 0; d < point.length; d++) {
                 double e = random.nextGaussian();
@@ -146,7 +146,7 @@ public final class FlowTraining {
 
     /** The mean squared error of the combined velocity on up to 500 test examples, always with the same noise. */
     public double loss() {
-        SplittableRandom same = new SplittableRandom(0);
+        SeededRandom same = new SeededRandom(0);
         List<Noisy> noisy =
                 Arrays.stream(tested).map(point -> Noisy.of(point, same)).toList();
         double[][] x = noisy.stream().map(Noisy::x).toArray(double[][]::new);

@@ -1,21 +1,21 @@
 package grapevine.studies.internal.experts;
 
+import grapevine.base.SeededRandom;
 import grapevine.studies.internal.DoubleVectors;
 import grapevine.tasks.models.Routing;
 import java.util.Arrays;
-import java.util.SplittableRandom;
 import java.util.stream.DoubleStream;
 
 /** Made-up affinities of tokens to experts, of which some are popular with most tokens. */
 public final class RandomAffinities {
     private static final double ROOM = 1.25; // capacity of an expert, relative to the mean load
 
-    private final SplittableRandom random;
+    private final SeededRandom random;
     private final double[] popularity;
 
     /** Draws how popular each expert is. */
     public RandomAffinities(int experts, long seed) {
-        random = new SplittableRandom(seed);
+        random = new SeededRandom(seed);
         popularity = DoubleStream.generate(random::nextGaussian).limit(experts).toArray();
     }
 
