@@ -133,7 +133,10 @@ class Grading(unittest.TestCase):
 
     def test_the_challenge_of_release_0_6_0_gives_the_points_that_it_gave_then(self) -> None:
         answers = MATRIX_TRICKS | {"too-much": "Algorithm<?> entry() { return new GossipSgd(1); }"}
-        results = self.grade("challenge", 1, answers, RESOURCES / "stored/0.6.0")
+        sources = Path(shutil.copytree(RESOURCES / "stored/0.6.0", Path(self.enterContext(tempfile.TemporaryDirectory())) / "stored"))
+        source, alone = sources / "challenge/challenge.ipynb", "new LocalOnly())"
+        source.write_text(source.read_text("utf-8").replace(alone, alone + ".channel(new Channel())"), "utf-8")  # the changelog's step
+        results = self.grade("challenge", 1, answers, sources)
         self.assertEqual({"silent": {}, "overload": {}, "too-much": {"entry-test": 18}}, {name: r[0] for name, r in results.items()})
         self.assertFalse(self.ranking.exists())
 

@@ -71,7 +71,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * A decentralized learning experiment: a graph of clients, what they learn, and with which algorithm.
@@ -158,15 +157,9 @@ public final class Experiment extends Facade<ExperimentSettings> {
 
     /** This experiment with several algorithms side by side. */
     public Comparison compare(Algorithm<?>... algorithms) {
-        Experiment[] all = Arrays.stream(Arguments.required("compare", algorithms))
+        return compare(Arrays.stream(Arguments.required("compare", algorithms))
                 .map(this::algorithm)
-                .toArray(Experiment[]::new);
-        Records.require(
-                Stream.of(all).distinct().count()
-                        == Stream.of(algorithms).distinct().count(),
-                "compare(algorithms) needs the rates in which they differ, got learningRate(" + inside().rate()
-                        + "), which replaces them; leave out one of the two");
-        return compare(all);
+                .toArray(Experiment[]::new));
     }
 
     /** The same experiment on another graph, which may have another number of clients. */
@@ -468,9 +461,9 @@ public final class Experiment extends Facade<ExperimentSettings> {
     }
 
     /**
-     * The learning rate, > 0. It replaces the rate of the algorithm's constructor, whether {@code algorithm(...)} comes
-     * before or after it. A later call that names a rate, such as {@code klAdam(0.01)}, replaces it in turn. A sweep that
-     * gives all runs other rates is refused.
+     * The learning rate, > 0, of the algorithm, also of one that is chosen later. It replaces the rate that the algorithm
+     * had, and a later call that names a rate, such as {@code klAdam(0.01)}, replaces it in turn. A later {@code
+     * algorithm(...)} whose rate is not its default is refused, and so is a sweep that gives all runs other rates.
      */
     public Experiment learningRate(double eta) {
         return new Experiment(inside().learningRate(eta));

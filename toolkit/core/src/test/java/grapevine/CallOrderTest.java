@@ -110,19 +110,11 @@ class CallOrderTest {
     }
 
     @Test
-    void learningRateReplacesAnyRateOfAConstructorInBothOrders() {
-        for (GossipSgd any : List.of(new GossipSgd(), new GossipSgd(0.1), new GossipSgd(0.2))) {
-            assertEquals(RING.gossipSgd(0.5), RING.algorithm(any).learningRate(0.5));
-            assertEquals(RING.gossipSgd(0.5), RING.learningRate(0.5).algorithm(any));
-        }
-    }
-
-    @Test
-    void learningRateIsRefusedWhereItWouldMakeComparedAlgorithmsEqual() {
+    void aLaterAlgorithmWithAnotherRateOfItsOwnIsRefused() {
         SmallTasks.refused(
-                "compare(algorithms) needs the rates in which they differ, got learningRate(0.5), which replaces them;"
-                        + " leave out one of the two",
-                () -> RING.learningRate(0.5).compare(new GossipSgd(0.1), new GossipSgd(0.2)));
+                "learningRate(0.5) needs a later algorithm without a rate of its own, got new GossipSgd(0.2); leave out one"
+                        + " of the two rates, or call learningRate(0.5) after the algorithm to replace 0.2",
+                () -> RING.learningRate(0.5).algorithm(new GossipSgd(0.2)));
     }
 
     @Test

@@ -12,6 +12,7 @@ import grapevine.charts.json.JsonNode;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.Task;
+import grapevine.fixtures.Refusals;
 import grapevine.fixtures.WrappedTask;
 import grapevine.tasks.Quadratic;
 import grapevine.training.EarlyStopping;
@@ -62,7 +63,7 @@ class MetricDirectionTest {
     void aSweepSaysOnceThatItGuessesUnlessItIsTold() {
         List<String> guess = List.of(
                 "The sweep guesses that the lowest skill is best; say which is with highest(\"skill\") or lowest(\"skill\").");
-        assertEquals(guess, warningsOf(() -> tuning("skill").run(1).run().relativeHeatMap()));
+        assertEquals(guess, warningsOf(() -> two("skill").run(1).run().relativeHeatMap()));
         assertEquals(guess, warningsOf(() -> two("skill").run(1).ranks("paper", 2, 1)));
         assertEquals(List.of(), warningsOf(() -> two("skill").run(1).table()));
         assertEquals(
@@ -73,6 +74,13 @@ class MetricDirectionTest {
                 1,
                 warningsOf(() -> assertEquals(1, tuning("topAccuracy").run(1).rate("SGD")))
                         .size());
+    }
+
+    @Test
+    void tuningByAScoreWithoutADirectionIsRefused() {
+        Refusals.refused(
+                "tuning needs to know which skill is best, got no direction; call highest(\"skill\") or lowest(\"skill\")",
+                () -> tuning("skill").run(1));
     }
 
     @Test

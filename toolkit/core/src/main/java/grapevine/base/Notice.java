@@ -186,7 +186,7 @@ public enum Notice {
     OWN_RATES(Level.NOTE),
     /** No rate has reached the target; only more rounds or an easier target help. */
     TARGET_MISSED(Level.WARNING),
-    /** A task of the user's has not said which of its scores is better. */
+    /** Only the name of a user's score says whether higher is better, and the user may mean otherwise. */
     GUESSED_GOAL(Level.WARNING),
     /** Runs with the user's loss are tuned by the task's score, which is often what is meant. */
     TUNED_BY_TASK(Level.NOTE),

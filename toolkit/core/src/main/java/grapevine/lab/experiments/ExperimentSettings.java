@@ -25,6 +25,7 @@ import grapevine.lab.setup.StartingWeights;
 import grapevine.simulation.Training;
 import grapevine.tasks.Agreement;
 import java.lang.ref.SoftReference;
+import java.lang.reflect.Constructor;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -113,7 +114,14 @@ public record ExperimentSettings(
                 .to(algorithm)
                 .with(ExperimentSettings::namedRate)
                 .to(null);
-        return rate == null ? next : next.learningRate(rate);
+        if (rate == null || !next.setup.hasLearningRate()) return next;
+        Object own = Records.components((Record) algorithm).get(RATE);
+        if (!own.equals(rate) && !own.equals(defaultRate(algorithm)))
+            throw new IllegalArgumentException(
+                    "learningRate(" + rate + ") needs a later algorithm without a rate of its own, got "
+                            + Text.of(algorithm) + "; leave out one of the two rates, or call learningRate(" + rate
+                            + ") after the algorithm to replace " + own);
+        return next.learningRate(rate);
     }
 
     /** With an algorithm whose call names its rate, which replaces an earlier one. */
@@ -123,6 +131,17 @@ public record ExperimentSettings(
                 .algorithm(algorithm)
                 .with(ExperimentSettings::namedRate)
                 .to(eta);
+    }
+
+    /** The rate that the constructor without arguments gives; null if there is none. */
+    private static Object defaultRate(Algorithm<?> algorithm) {
+        try {
+            Constructor<?> plain = algorithm.getClass().getDeclaredConstructor();
+            plain.setAccessible(true);
+            return Records.components((Record) plain.newInstance()).get(RATE);
+        } catch (ReflectiveOperationException none) {
+            return null;
+        }
     }
 
     /** With a rate for this algorithm and later ones. {@link ChoiceCheck} refuses it if none of them has one. */

@@ -312,7 +312,10 @@ final class Cell implements Trials.Group {
             if (!diverged) Notice.FAILED_TRAINING.print(run.job().name() + " failed: " + failure);
             if (!diverged || scores.outcome.isEmpty()) scores.outcome = diverged ? DIVERGED : FAILED;
             run.failed().accept(Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
+            return true;
         }
+        if (run.job().tunes())
+            plan.requireDirection(finished.get(run.job().name()).result().history());
         return true;
     }
 

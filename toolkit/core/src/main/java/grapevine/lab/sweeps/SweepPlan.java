@@ -3,6 +3,7 @@ package grapevine.lab.sweeps;
 import static grapevine.base.Records.require;
 
 import grapevine.base.Changeable;
+import grapevine.base.Quoted;
 import grapevine.charts.tidy.Factor;
 import grapevine.charts.tidy.Level;
 import grapevine.core.History;
@@ -186,6 +187,17 @@ public record SweepPlan(
     /** The metric by which learning rates are chosen; by default the main one. */
     Goal goal(History history) {
         return described.goal() != null ? described.goal() : Goal.of(MetricTable.mainMetric(history.metrics()));
+    }
+
+    /** Refuses to tune if nothing says whether the highest or the lowest value of the {@link #goal} is best. */
+    void requireDirection(History history) {
+        Goal goal = goal(history);
+        String name = Quoted.of(goal.metric());
+        require(
+                described.goal() != null
+                        || MetricTable.of(goal.metric()).highestIsBest().isPresent(),
+                "tuning needs to know which " + name + " is best, got no direction; call highest(\"" + name
+                        + "\") or lowest(\"" + name + "\")");
     }
 
     /** How long each run is, such as "50 rounds". */
