@@ -4,6 +4,7 @@ import ai.djl.nn.Block;
 import grapevine.algorithms.EuclideanAdam;
 import grapevine.algorithms.GossipSgd;
 import grapevine.algorithms.KlAdam;
+import grapevine.attacks.AttackSuccess;
 import grapevine.base.Change;
 import grapevine.base.Component;
 import grapevine.base.Facade;
@@ -34,6 +35,7 @@ import grapevine.data.Dataset;
 import grapevine.data.Dirichlet;
 import grapevine.data.Imbalance;
 import grapevine.data.Partition;
+import grapevine.data.Poisoning;
 import grapevine.data.Shards;
 import grapevine.data.Shift;
 import grapevine.data.SizeRatio;
@@ -445,9 +447,15 @@ public final class Experiment extends Facade<ExperimentSettings> {
         return with(Setup::consensus).to(Arguments.required("consensus", operator));
     }
 
-    /** Makes this many random clients Byzantine, with an attack such as {@code new SignFlip()}. Scores exclude them. */
+    /** Makes this many random clients Byzantine, with an attack such as {@code new SignFlip()}. Scores exclude them.
+     * With 0 clients nobody attacks, but the run still measures the {@code attackSuccess} of an attack on the data. */
     public Experiment attack(int clients, Attack attack) {
-        return with(Setup::attack).to(new Attackers(clients, attack));
+        Records.require(clients >= 0, "attack(clients, attack) needs clients >= 0, got " + clients);
+        Attackers some = new Attackers(Math.max(1, clients), attack);
+        if (clients > 0) return with(Setup::attack).to(some);
+        return some.underlying() instanceof Poisoning poisoning
+                ? withoutAttack().metric(new AttackSuccess(poisoning))
+                : withoutAttack();
     }
 
     /** Takes {@link #attack} back: all clients are honest. */

@@ -81,6 +81,7 @@ public final class Run extends Facade<LiveRun> implements AutoCloseable, Drawabl
 
     private Run going(Consumer<RunProgress> rounds) {
         synchronized (inside()) {
+            inside().runner.loop.requireUnfrozen("a further round"); // before any progress is shown
             try {
                 rounds.accept(inside().progress);
                 return this;

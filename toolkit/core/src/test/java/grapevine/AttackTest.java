@@ -204,7 +204,8 @@ class AttackTest {
 
     @Test
     void whatCannotBeIsRefused() {
-        refused("attack(clients, attack) needs clients >= 1, got 0", () -> FOUR.attack(0, new Noisy()));
+        refused("attack(clients, attack) needs clients >= 0, got -1", () -> FOUR.attack(-1, new Noisy()));
+        assertEquals(FOUR, FOUR.attack(0, new Noisy()));
         refused("attack(clients, attack) needs an attack, got null", () -> FOUR.attack(1, null));
         refused(
                 "attack(clients, attack) needs an honest client, got 4 attackers of 4 clients",

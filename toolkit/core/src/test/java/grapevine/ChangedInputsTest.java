@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -84,6 +85,8 @@ class ChangedInputsTest {
             assertEquals(
                     List.of(new Subject.Change(23, "other data")),
                     fork.history().subject().changes());
+            fork.chart().save(picture);
+            assertTrue(Refusals.refusal(() -> Run.from(picture)).contains("needs a picture that can be made again"));
             assertEquals(26, Run.resume(folder.resolve("fork.run")).run(1).rounds());
             coins(rows -> rows);
             assertArrayEquals(saved.run(1).models(), Run.resume(file).run(1).models());
@@ -98,6 +101,51 @@ class ChangedInputsTest {
             coins(rows -> rows.stream().map(row -> "7" + row).toList());
             Run.resume(file).model().save(now);
             assertEquals(-1, Files.mismatch(then, now));
+        }
+    }
+
+    @Test
+    void anEditThatLeavesTheEncodedNumbersIsNoticedAndAForkNeedsTheSameColumnsAndWords() throws IOException {
+        Path table = folder.resolve("colours.csv"), file = folder.resolve("colours.run");
+        Path then = folder.resolve("then"), now = folder.resolve("now");
+        String rows = IntStream.range(0, 40)
+                .mapToObj(k -> k * 7 % 40 + "," + k * k % 23 + "," + (k % 3 == 0 ? "blue" : "red") + ","
+                        + (k % 2 == 0 ? "hi" : "lo"))
+                .collect(Collectors.joining("\n", "x,y,colour,label\n", "\n"));
+        Files.writeString(table, rows);
+        Experiment.complete(2)
+                .data(new Csv(table, "label"))
+                .run(3)
+                .save(file)
+                .model()
+                .save(then);
+        String doubled =
+                Pattern.compile("(?m)^\\d+").matcher(rows).replaceAll(x -> "" + 2 * Integer.parseInt(x.group()));
+        for (String edited :
+                List.of(doubled, rows.replace("blue", "azure"), rows.replace("hi", "up"), rows.replace("x,y", "y,x")))
+            try (Run resumed = Run.resume(Files.writeString(table, edited).resolveSibling(file))) {
+                assertEquals(
+                        !edited.equals(doubled), refusal(() -> resumed.run(1)).contains("no fork can go on"));
+                resumed.model().save(now);
+                assertEquals(-1, Files.mismatch(then, now));
+            }
+        Files.writeString(table, rows.replace("\n", "\r\n"));
+        assertEquals(4, Run.resume(file).run(1).rounds());
+    }
+
+    @Test
+    @Tag("slow")
+    void aRunGivesNoModelWithLayersThatWereEditedAfterItsRounds() throws IOException {
+        String net =
+                "ai.djl.nn.Block net() { return new ai.djl.nn.SequentialBlock().add(ai.djl.nn.Blocks.batchFlattenBlock())"
+                        + ".add(smooth ? ai.djl.nn.Activation.tanhBlock() : ai.djl.nn.Activation.reluBlock()).add(ai.djl.nn.core.Linear.builder().setUnits(10).build()); }";
+        try (NotebookCells cells = new NotebookCells()) {
+            cells.run("boolean smooth = true; " + net);
+            Run run = cells.value(Run.class, "Experiment.ring(3).model(() -> net()).run(1)");
+            cells.run("smooth = false;");
+            assertTrue(refusal(run::model).endsWith("undo the edit, or run the experiment again"));
+            cells.run("smooth = true;");
+            assertEquals(10, run.model().classes().size());
         }
     }
 

@@ -173,6 +173,15 @@ class MetricNamesTest {
         assertEquals(successWithoutAttack(3), results.mean("3", "off", "attackSuccess"), 1e-12);
     }
 
+    @Test
+    void noAttackersMeasureTheSuccessOfTheirAttackAndABaselineOfTwoAttacksMeasuresNeither() {
+        assertEquals(
+                successWithoutAttack(3), RING.attack(0, new Backdoor(3)).run(2).value("attackSuccess"));
+        Comparison three = Experiment.compare(RING, POISONED, RING.attack(1, new Backdoor(3)))
+                .run(0);
+        assertFalse(three.runs().values().iterator().next().history().metrics().contains("attackSuccess"));
+    }
+
     private static double successWithoutAttack(int target) {
         try (Run run = RING.metric(new AttackSuccess(new Backdoor(target))).run(2)) {
             return run.value("attackSuccess");

@@ -364,7 +364,7 @@ class OriginTest {
         refused("Run.from(path) needs a picture, got no file " + folder, () -> Run.from(folder));
         refused("from(...) needs a value, got null", () -> Run.from((Path) null));
         String none = "Run.from(path) needs a PNG, PDF or SVG that says how it was made, got " + picture()
-                + "; run.chart().save(path) writes one, but a figure whose panels show different runs does not";
+                + "; run.chart().save(path) writes one, unless its panels show different runs or its run was opened only for reading";
         Files.writeString(picture(), "only text");
         refused(none, () -> Run.from(picture()));
         SMALL.topologyChart().save(picture());

@@ -167,10 +167,12 @@ final class RunFile {
                 run.loop.forked(run.lineage::network, json.get(ALGORITHM_START).getAsInt());
             run.marks = Migrations.marks(json);
             run.revision = Math.min(run.revision, RunIdentity.revision(json));
-            Optional<ChangedInputs> changed = known.or(() -> {
-                run.loop.restore(saved);
-                return code.inSavedRound(run.loop, run.lineage).map(how -> otherCode(file, byNumbers(how)));
-            });
+            Optional<ChangedInputs> changed = run.models
+                    .withEncoding(known, json, file)
+                    .or(() -> {
+                        run.loop.restore(saved);
+                        return code.inSavedRound(run.loop, run.lineage).map(how -> otherCode(file, byNumbers(how)));
+                    });
             if (changed.isEmpty()) {
                 run.checkpointer.resumed(json, file);
                 run.warnTo(new WarningLog());

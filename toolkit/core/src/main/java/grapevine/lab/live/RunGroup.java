@@ -181,9 +181,9 @@ public final class RunGroup {
             run.warningTo(log);
             if (run.rounds() == 0)
                 ExperimentMetrics.keepAttackSuccess(
-                        run.runner.setup,
                         run.simulation().task(),
-                        runs.values().stream().map(other -> other.runner.setup));
+                        ExperimentMetrics.onlyPoisoning(
+                                run.runner.setup, runs.values().stream().map(other -> other.runner.setup)));
         }
         return this;
     }

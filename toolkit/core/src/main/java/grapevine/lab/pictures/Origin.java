@@ -176,8 +176,10 @@ public record Origin(
             } catch (RuntimeException reason) { // own parts that no cell has defined, or missing data
                 refused = Objects.requireNonNullElse(reason.getMessage(), reason.toString());
             }
+            boolean mixed = runs.stream().anyMatch(run -> run.lineage().hasOtherInputs());
+            if (mixed) refused = "its run has gone on with other data or other code";
             if (refused != null) {
-                boolean fits = text != null && text.length() <= LONGEST;
+                boolean fits = !mixed && text != null && text.length() <= LONGEST;
                 text = gson.toJson(
                         (fits ? whole : described).with(Origin::refused).to(refused));
             }
@@ -346,7 +348,7 @@ public record Origin(
             require(
                     text != null,
                     call + " needs a PNG, PDF or SVG that says how it was made, got " + picture
-                            + "; run.chart().save(path) writes one, but a figure whose panels show different runs does not");
+                            + "; run.chart().save(path) writes one, unless its panels show different runs or its run was opened only for reading");
             int most = text.contains("\"sealed\":{") ? 2 * LONGEST : LONGEST; // Base64 takes more
             require(
                     text.length() <= most,

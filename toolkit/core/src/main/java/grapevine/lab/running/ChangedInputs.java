@@ -1,5 +1,6 @@
 package grapevine.lab.running;
 
+import grapevine.lab.setup.Lineage;
 import java.nio.file.Path;
 
 /**
@@ -44,6 +45,6 @@ public record ChangedInputs(Path file, boolean data, String needs, boolean forks
     }
 
     private static String label(boolean data) {
-        return data ? "other data" : "other code";
+        return data ? Lineage.OTHER_DATA : Lineage.OTHER_CODE;
     }
 }

@@ -1,12 +1,17 @@
 package grapevine.lab.running;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import grapevine.base.Change;
 import grapevine.core.Statistics;
 import grapevine.inference.TrainedModel;
+import grapevine.inference.models.InputEncoding;
 import grapevine.inference.models.ModelDescription;
 import grapevine.inference.models.Predictor;
 import grapevine.inference.models.SpentPrivacy;
+import grapevine.lab.code.CodeHash;
 import grapevine.lab.setup.DataFiles;
 import grapevine.lab.setup.FromData;
 import grapevine.lab.store.RunResult;
@@ -14,7 +19,9 @@ import grapevine.simulation.clients.ClientRun;
 import grapevine.simulation.clients.ClientRun.TestedNetwork;
 import grapevine.tasks.models.ModelTask;
 import grapevine.tasks.models.WholeModel;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -27,6 +34,7 @@ public final class RunModels {
     private final Runner run;
     private List<Supplier<ModelDescription>> describe; // the models that clients have in turn; none for a task
     private ModelDescription stored; // for the run's file; null until it is saved
+    private Optional<String> layers = Optional.empty(); // the hash of the code that has made them
     private boolean outlasts, otherData; // the former: whether a frozen run has its models
 
     RunModels(Runner run) {
@@ -49,24 +57,86 @@ public final class RunModels {
     }
 
     /**
+     * What a change of the data has done to their encoding. The examples may still be the same numbers, as after a change
+     * of a unit or of a word.
+     *
+     * @param known the change that is known already
+     */
+    public Optional<ChangedInputs> withEncoding(Optional<ChangedInputs> known, JsonObject saved, Path file) {
+        if (!saved.has(NAME)) return known;
+        JsonElement then = encoding(RunResult.GSON.fromJson(saved.get(NAME), ModelDescription.class)),
+                now = encoding(describe.getFirst().get());
+        if (!words(then).equals(words(now)))
+            return Optional.of(
+                    ChangedInputs.ended(
+                            file,
+                            true,
+                            "its columns, words or classes have changed; a new run can startFrom the file of run.model().save(path)"));
+        return then.equals(now)
+                ? known
+                : known.filter(ChangedInputs::data)
+                        .or(() -> Optional.of(ChangedInputs.forked(file, true, "other data")));
+    }
+
+    private static JsonElement encoding(ModelDescription model) {
+        return RunResult.GSON.toJsonTree(
+                List.of(Change.of(model.input(), InputEncoding::ranges).to(null), model.output()));
+    }
+
+    private static List<String> words(JsonElement json) {
+        return switch (json) {
+            case JsonObject object ->
+                object.asMap().values().stream()
+                        .flatMap(part -> words(part).stream())
+                        .toList();
+            case JsonArray array ->
+                array.asList().stream().flatMap(part -> words(part).stream()).toList();
+            case JsonPrimitive text when text.isString() -> List.of(text.getAsString());
+            default -> List.of();
+        };
+    }
+
+    /**
      * Lets a frozen run give its models, unless the change may have altered their predictions.
      *
      * @param sameCode whether the user's code is the same for certain
      */
     public void outlast(ChangedInputs changed, JsonObject saved, boolean sameCode) {
-        if (!(run.setup.learning() instanceof FromData from) || !changed.forks()) return;
+        if (!(run.setup.learning() instanceof FromData from)) return;
         boolean sameLayers = sameCode || from.modelName() != null;
         Statistics statistics = run.loop.task().statistics(); // which are estimated from the examples
         otherData = changed.data();
         outlasts = sameLayers
                 && !ClientRun.hasOwnPrediction(run.setup.algorithm())
-                && (!otherData || (saved.has(NAME) && statistics.sent() == 0 && !statistics.local()));
+                && (!otherData
+                        || (saved.has(NAME)
+                                && run.loop.privacy().isEmpty()
+                                && statistics.sent() == 0
+                                && !statistics.local()));
         if (outlasts && otherData)
             describe = List.of(() -> RunResult.GSON.fromJson(saved.get(NAME), ModelDescription.class));
     }
 
+    /** Remembers the code of the user's own layers, unless it has done so before. */
+    void noteLayers() {
+        if (layers.isEmpty()) layers = layersHash();
+    }
+
+    private Optional<String> layersHash() {
+        return run.setup.learning() instanceof FromData from
+                        && from.model() instanceof FromData.Own own
+                        && CodeHash.isFromCell(own.block())
+                ? Optional.ofNullable(CodeHash.ofValues(List.of(own.block()), false, CodeHash.Basis.SOURCE)
+                        .hash())
+                : Optional.empty();
+    }
+
     /** Takes one of the models, which a frozen run refuses unless they outlast its change. */
     public TrainedModel take(Function<RunModels, TrainedModel> which) {
+        if (layers.isPresent() && !layers.equals(layersHash()))
+            throw new IllegalStateException(
+                    "model() needs the code of the model with which the run began, got other code;"
+                            + " undo the edit, or run the experiment again");
         return outlasts ? run.loop.unfrozen(() -> which.apply(this)) : which.apply(this);
     }
 

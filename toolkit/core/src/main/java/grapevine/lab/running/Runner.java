@@ -225,7 +225,9 @@ public final class Runner implements AutoCloseable {
         loop.requireUnfrozen("a further round");
         dropRepeated();
         if (!code.isEmpty()) code = OwnCode.hashes(setup);
-        if (notesCode) codeHash = EditedCode.hash(setup);
+        if (!notesCode) return;
+        codeHash = EditedCode.hash(setup);
+        models.noteLayers();
     }
 
     /** Call it after rounds. Code that changes the variables which it reads has to find them as they are when it is saved. */

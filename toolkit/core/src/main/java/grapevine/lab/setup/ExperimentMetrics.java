@@ -49,18 +49,23 @@ public final class ExperimentMetrics {
         return all;
     }
 
-    /** Lets the task of a run that poisons no data measure the {@code attackSuccess} of the last of some experiments on its data. */
-    public static void keepAttackSuccess(Setup setup, Task task, Stream<Setup> others) {
-        if (task instanceof Classification classes) lastPoisoning(setup, others).ifPresent(classes::measureSuccessOf);
+    /** Lets the task of a run that poisons no data measure the {@code attackSuccess} of an attack. */
+    public static void keepAttackSuccess(Task task, Optional<Poisoning> attack) {
+        if (task instanceof Classification classes) attack.ifPresent(classes::measureSuccessOf);
     }
 
-    /** The attack of the last of some experiments that poisons the data of this one. */
-    public static Optional<Poisoning> lastPoisoning(Setup setup, Stream<Setup> others) {
-        if (!(setup.learning() instanceof FromData own)) return Optional.empty();
+    /** The attacks of those of some experiments that poison the data of this one. */
+    public static Stream<Poisoning> poisonings(Setup setup, Stream<Setup> others) {
+        if (!(setup.learning() instanceof FromData own)) return Stream.empty();
         return others.filter(other ->
                         other.learning() instanceof FromData from && from.data().equals(own.data()))
-                .flatMap(other -> poisoning(other).stream())
-                .reduce((earlier, later) -> later);
+                .flatMap(other -> poisoning(other).stream());
+    }
+
+    /** The one attack among the {@link #poisonings}. With several, {@code attackSuccess} could mean any of them. */
+    public static Optional<Poisoning> onlyPoisoning(Setup setup, Stream<Setup> others) {
+        List<Poisoning> all = poisonings(setup, others).distinct().toList();
+        return all.size() == 1 ? Optional.of(all.getFirst()) : Optional.empty();
     }
 
     /** Empty if the experiment poisons no data. */

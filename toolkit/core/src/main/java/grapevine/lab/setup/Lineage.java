@@ -32,6 +32,9 @@ import java.util.stream.Stream;
 public record Lineage(List<Fork> forks, @Added String noise, @Added("[]") List<Subject.Change> corrections) {
     public static final Lineage NONE = new Lineage(List.of(), null, List.of());
 
+    /** What the label of a fork begins with if the run has gone on with data or code that had changed. */
+    public static final String OTHER_DATA = "other data", OTHER_CODE = "other code";
+
     /**
      * A change of the experiment.
      *
@@ -69,6 +72,13 @@ public record Lineage(List<Fork> forks, @Added String noise, @Added("[]") List<S
         return forks.isEmpty();
     }
 
+    /** Whether earlier rounds had data or code that are gone, so that the run cannot be repeated. */
+    public boolean hasOtherInputs() {
+        return forks.stream()
+                .map(Fork::label)
+                .anyMatch(label -> label.startsWith(OTHER_DATA) || label.startsWith(OTHER_CODE));
+    }
+
     /** The number of rounds done at the last fork, or 0. */
     public int lastRound() {
         return isEmpty() ? 0 : forks.get(forks.size() - 1).round();
@@ -96,7 +106,8 @@ public record Lineage(List<Fork> forks, @Added String noise, @Added("[]") List<S
      */
     public Simulation<?> start(Setup setup, float[] initialModel, boolean rounds) {
         Plan plan = noise == null ? prepared(setup).plan() : prepared(setup).plan(setup.streams(noise));
-        ExperimentMetrics.keepAttackSuccess(setup, plan.task(), readable());
+        ExperimentMetrics.keepAttackSuccess(
+                plan.task(), ExperimentMetrics.poisonings(setup, readable()).reduce((earlier, later) -> later));
         if (!changes().isEmpty())
             plan = Change.of(plan, Plan::subject)
                     .to(Change.of(plan.subject(), Subject::changes).to(changes()));

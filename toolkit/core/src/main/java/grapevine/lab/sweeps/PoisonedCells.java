@@ -7,11 +7,13 @@ import grapevine.lab.experiments.ExperimentSettings;
 import grapevine.lab.setup.ExperimentMetrics;
 import grapevine.lab.setup.Setup;
 import grapevine.simulation.Observation;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The experiments of a sweep that poison data, by the values of their factors; also those that {@code where} has left out. */
@@ -28,17 +30,23 @@ record PoisonedCells(Map<Map<String, Level>, Setup> setups) {
         return new PoisonedCells(all);
     }
 
-    /** Lets a cell that poisons nothing measure the success of the attack in the cell that shares most of its values. */
+    /** Lets a cell that poisons nothing measure the success of the attack in the cells that share most of its values, if they have the same. */
     ExperimentSettings withAttackSuccess(ExperimentSettings cell, Map<String, Level> levels) {
         List<Metric> metrics = cell.setup().observation().metric();
         if (ExperimentMetrics.poisoning(cell.setup()).isPresent()
                 || metrics.stream().anyMatch(AttackSuccess.class::isInstance)) return cell;
-        Stream<Setup> nearestLast = setups.keySet().stream()
-                .sorted(Comparator.comparingLong(other -> other.entrySet().stream()
-                        .filter(levels.entrySet()::contains)
-                        .count()))
-                .map(setups::get);
-        return ExperimentMetrics.lastPoisoning(cell.setup(), nearestLast)
+        TreeMap<Long, List<Setup>> byShared = new TreeMap<>();
+        setups.forEach((other, setup) -> {
+            long shared = other.entrySet().stream()
+                    .filter(levels.entrySet()::contains)
+                    .count();
+            if (ExperimentMetrics.poisonings(cell.setup(), Stream.of(setup))
+                    .findAny()
+                    .isPresent())
+                byShared.computeIfAbsent(shared, any -> new ArrayList<>()).add(setup);
+        });
+        return Optional.ofNullable(byShared.lastEntry())
+                .flatMap(nearest -> ExperimentMetrics.onlyPoisoning(cell.setup(), nearest.getValue().stream()))
                 .map(attack -> cell.choose(Observation::metric)
                         .to(cell.setup().observation().metrics(new AttackSuccess(attack))))
                 .orElse(cell);
