@@ -26,7 +26,7 @@ LONG_PYTHON_TESTS = {
     "commands": [*PYTHON_TESTS["commands"], "killed_notebook", "paper_edits"],
 }
 DEFAULT_NOTEBOOKS = ["*.ipynb", "course/[0-9]*.ipynb"]  # the test of verify runs a paper
-COSTLY_NOTEBOOK = "pretrained.ipynb"  # it downloads models, and computes for minutes
+COSTLY_NOTEBOOKS = ["pretrained.ipynb", "communication.ipynb"]  # their language models compute for minutes
 SHORTENED_NOTEBOOKS = ["explore.ipynb", "recipes.ipynb"]  # by their metadata, except in the long run
 QUICK_START = "quickstart.ipynb"
 TAUGHT_WARNINGS = {"LAB_WARNINGS": "taught"}  # only a cell with the metadata grapevine_warns may print one
@@ -145,7 +145,7 @@ class Plan:
     def _notebooks(self) -> list[Job]:
         folder = self.root / "notebooks"
         patterns = ["**/*.ipynb"] if self.long else DEFAULT_NOTEBOOKS
-        left_out = {".ipynb_checkpoints", QUICK_START, *([] if self.long else [COSTLY_NOTEBOOK])}
+        left_out = {".ipynb_checkpoints", QUICK_START, *([] if self.long else COSTLY_NOTEBOOKS)}
         found = (path.relative_to(folder) for pattern in patterns for path in folder.glob(pattern))
         paths = sorted(found, key=lambda path: (path.parts[0] == "course", path))  # the lessons are short
         options = " ".join([*FIRST_COMPILER, os.environ.get("JDK_JAVA_OPTIONS", "")])

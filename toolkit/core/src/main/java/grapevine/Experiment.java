@@ -4,7 +4,6 @@ import ai.djl.nn.Block;
 import grapevine.algorithms.EuclideanAdam;
 import grapevine.algorithms.GossipSgd;
 import grapevine.algorithms.KlAdam;
-import grapevine.attacks.AttackSuccess;
 import grapevine.base.Change;
 import grapevine.base.Component;
 import grapevine.base.Facade;
@@ -35,7 +34,6 @@ import grapevine.data.Dataset;
 import grapevine.data.Dirichlet;
 import grapevine.data.Imbalance;
 import grapevine.data.Partition;
-import grapevine.data.Poisoning;
 import grapevine.data.Shards;
 import grapevine.data.Shift;
 import grapevine.data.SizeRatio;
@@ -60,7 +58,6 @@ import grapevine.lab.setup.Setup;
 import grapevine.lab.setup.StartingWeights;
 import grapevine.lab.tensorboard.RunFolder;
 import grapevine.lab.warnings.WarningLog;
-import grapevine.simulation.Attackers;
 import grapevine.simulation.Observation;
 import grapevine.simulation.Training;
 import grapevine.tasks.Agreement;
@@ -450,12 +447,7 @@ public final class Experiment extends Facade<ExperimentSettings> {
     /** Makes this many random clients Byzantine, with an attack such as {@code new SignFlip()}. Scores exclude them.
      * With 0 clients nobody attacks, but the run still measures the {@code attackSuccess} of an attack on the data. */
     public Experiment attack(int clients, Attack attack) {
-        Records.require(clients >= 0, "attack(clients, attack) needs clients >= 0, got " + clients);
-        Attackers some = new Attackers(Math.max(1, clients), attack);
-        if (clients > 0) return with(Setup::attack).to(some);
-        return some.underlying() instanceof Poisoning poisoning
-                ? withoutAttack().metric(new AttackSuccess(poisoning))
-                : withoutAttack();
+        return new Experiment(inside().attack(clients, attack));
     }
 
     /** Takes {@link #attack} back: all clients are honest. */

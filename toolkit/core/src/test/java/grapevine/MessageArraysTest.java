@@ -280,6 +280,10 @@ class MessageArraysTest {
                         Run fork = fork(run, network)) {
                     run.close();
                     assertResumes(fork);
+                } catch (IllegalArgumentException refused) {
+                    assertTrue(
+                            refused.getMessage().contains("needs a network that delivers the shares in transit"),
+                            refused::toString);
                 }
         });
     }

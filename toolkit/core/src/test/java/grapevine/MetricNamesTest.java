@@ -177,6 +177,7 @@ class MetricNamesTest {
     void noAttackersMeasureTheSuccessOfTheirAttackAndABaselineOfTwoAttacksMeasuresNeither() {
         assertEquals(
                 successWithoutAttack(3), RING.attack(0, new Backdoor(3)).run(2).value("attackSuccess"));
+        assertEquals(POISONED, RING.attack(0, new Backdoor(3)).attack(1, new Backdoor(0)));
         Comparison three = Experiment.compare(RING, POISONED, RING.attack(1, new Backdoor(3)))
                 .run(0);
         assertFalse(three.runs().values().iterator().next().history().metrics().contains("attackSuccess"));

@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
  */
 public final class SeededRandom implements RandomGenerator {
     private static final long STEP = 0x9E3779B97F4A7C15L; // what each number adds to the seed of a SplittableRandom
-    private static final double TAIL = 3.63600662550094578; // where the ziggurat of Java's normal numbers ends
+    private static final double TAIL = 3.6360066255009458; // where the ziggurat of Java's normal numbers ends
 
     private SplittableRandom source;
     private long seed; // from which the rest of the numbers follow
@@ -42,7 +42,9 @@ public final class SeededRandom implements RandomGenerator {
         long start = seed;
         double drawn = RandomGenerator.super.nextGaussian();
         if (Math.abs(drawn) <= TAIL) return drawn;
-        restart(start + 2 * STEP);
+        restart(start);
+        nextLong();
+        nextLong();
         double beyond;
         do beyond = (1 / TAIL) * nextExponential();
         while (nextExponential() < 0.5 * beyond * beyond);

@@ -428,7 +428,7 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
     public void restoreToRead(Checkpoint saved, Subject subject) {
         Checkpoint.Contents contents = saved.contents(plan.clients(), base);
         execution.replace(execution.state(), saved.round());
-        storedState = contents.components();
+        storedState = Optional.of(contents.components());
         draws.restore(contents.draws());
         measurements.restore(saved.history(), saved.seconds());
         measurements.subject = subject;

@@ -26,7 +26,7 @@ class NoticeTest {
                 .filter(line -> line.contains("<li>"))
                 .count();
         long messages = Stream.of(Notice.values())
-                        .skip(Notice.FAILED_TRAINING.ordinal())
+                        .dropWhile(notice -> notice != Notice.FAILED_TRAINING)
                         .filter(notice -> notice != Notice.OPTIONS && notice != Notice.OPTION_EFFECT)
                         .count()
                 + items;

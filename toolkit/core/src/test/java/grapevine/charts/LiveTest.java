@@ -128,8 +128,7 @@ class LiveTest {
                 .metric(new Slow());
         Set<Double> sixty = Set.of(60.9); // and 1.5 % of air
         assertEquals(sixty, ends(() -> slow.run(60)));
-        assertEquals(
-                sixty, ends(() -> Experiment.compare(slow, slow.gossipSgd(0.5)).run(60)));
+        assertEquals(sixty, ends(() -> Experiment.compare(slow, slow.seed(1)).run(60)));
         assertEquals(
                 sixty,
                 ends(() -> Sweep.of(slow).algorithm("SGD", e -> e).seeds(0, 1).run(60)));

@@ -2,6 +2,7 @@ package grapevine.lab.experiments;
 
 import static grapevine.base.Records.require;
 
+import grapevine.attacks.AttackSuccess;
 import grapevine.base.Change;
 import grapevine.base.Changeable;
 import grapevine.base.Component;
@@ -9,7 +10,10 @@ import grapevine.base.Records;
 import grapevine.charts.card.CardPart;
 import grapevine.charts.card.HasCard;
 import grapevine.core.Algorithm;
+import grapevine.core.Attack;
+import grapevine.core.Metric;
 import grapevine.data.Dataset;
+import grapevine.data.Poisoning;
 import grapevine.data.Source;
 import grapevine.lab.cards.ExperimentCard;
 import grapevine.lab.cards.LoadedData;
@@ -22,11 +26,14 @@ import grapevine.lab.setup.Learning;
 import grapevine.lab.setup.OwnTask;
 import grapevine.lab.setup.Setup;
 import grapevine.lab.setup.StartingWeights;
+import grapevine.simulation.Attackers;
+import grapevine.simulation.Observation;
 import grapevine.simulation.Training;
 import grapevine.tasks.Agreement;
 import java.lang.ref.SoftReference;
 import java.lang.reflect.Constructor;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -47,6 +54,7 @@ import java.util.stream.Collectors;
 public record ExperimentSettings(
         Setup setup, Double rate, Double namedRate, Set<String> chosen, Path tensorBoard, LoadedData loaded)
         implements Changeable<ExperimentSettings>, HasCard, Identified {
+    private static final String IDLE_ATTACK = "attack(0, attack)"; // is chosen while the metric of that attack lasts
     private static final String RATE = "learningRate", STEPS = "localSteps";
 
     public static ExperimentSettings of(Setup setup) {
@@ -106,6 +114,27 @@ public record ExperimentSettings(
         return (replaces ? choose(FromData::publicStart).to(false) : this)
                 .choose(FromData::startFrom)
                 .to(weights);
+    }
+
+    /** With so many attackers. If these are none, it measures the success of an attack on the data all the same. */
+    public ExperimentSettings attack(int clients, Attack attack) {
+        Records.require(clients >= 0, "attack(clients, attack) needs clients >= 0, got " + clients);
+        Attackers some = new Attackers(Math.max(1, clients), attack);
+        List<Metric> metrics = new ArrayList<>(setup.observation().metric());
+        Set<String> all = new HashSet<>(chosen);
+        if (all.remove(IDLE_ATTACK)) metrics.removeIf(AttackSuccess.class::isInstance);
+        if (clients == 0
+                && some.underlying() instanceof Poisoning poisoning
+                && metrics.stream().noneMatch(AttackSuccess.class::isInstance)) {
+            metrics.add(new AttackSuccess(poisoning));
+            all.add(IDLE_ATTACK);
+        }
+        return with(ExperimentSettings::chosen)
+                .to(all)
+                .with(ExperimentSettings::setup)
+                .to(setup.with(Observation::metric).to(List.copyOf(metrics)))
+                .choose(Setup::attack)
+                .to(clients > 0 ? some : null);
     }
 
     /** With an algorithm, which gets the rate that was chosen before it. */

@@ -67,20 +67,22 @@ public final class RunModels {
         JsonElement then = encoding(RunResult.GSON.fromJson(saved.get(NAME), ModelDescription.class)),
                 now = encoding(describe.getFirst().get());
         if (!words(then).equals(words(now)))
-            return Optional.of(
-                    ChangedInputs.ended(
-                            file,
-                            true,
-                            "its columns, words or classes have changed; a new run can startFrom the file of run.model().save(path)"));
+            return Optional.of(ChangedInputs.ended(
+                    file,
+                    true,
+                    "its columns, words or classes have changed; a new run can startFrom the file of"
+                            + " run.model().save(path)"));
         return then.equals(now)
                 ? known
                 : known.filter(ChangedInputs::data)
                         .or(() -> Optional.of(ChangedInputs.forked(file, true, "other data")));
     }
 
+    /** The scales of pretrained features are left out, since they round differently on another processor. */
     private static JsonElement encoding(ModelDescription model) {
-        return RunResult.GSON.toJsonTree(
-                List.of(Change.of(model.input(), InputEncoding::ranges).to(null), model.output()));
+        InputEncoding input = Change.of(model.input(), InputEncoding::ranges).to(null);
+        boolean rounds = input.kind() == InputEncoding.Kind.PRETRAINED;
+        return RunResult.GSON.toJsonTree(List.of(rounds ? input.shape() : input, model.output()));
     }
 
     private static List<String> words(JsonElement json) {

@@ -79,7 +79,8 @@ public final class ForkRules {
     public static void checkShares(Simulation<?> run, Simulation<?> fork) {
         RoundNetwork before = run.plan().network(), after = fork.plan().network();
         int delay = after.channel().delay();
-        boolean otherRule = before.channel().staleness() + before.channel().patience() > 0
+        boolean otherRule = before.channel().staleness() + before.channel().patience()
+                        > after.channel().staleness() + after.channel().patience()
                 || (before.channel().delay() > 0 && !before.steady() && after.steady());
         boolean loses = delay < before.channel().delay() || (delay > 0 && otherRule);
         Records.require(

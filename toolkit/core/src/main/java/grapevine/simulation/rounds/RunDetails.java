@@ -31,8 +31,8 @@ import java.util.function.IntPredicate;
 
 /** What cards, tables, forks and repetitions read of a {@code Simulation} between two rounds. */
 public abstract class RunDetails {
-    /** The components of a saved state that are shown instead of the execution's; null: none. */
-    protected Map<String, Object> storedState;
+    /** The components of a saved state that are shown instead of the execution's. */
+    protected Optional<Map<String, Object>> storedState = Optional.empty();
 
     /** The rounds behind the simulation. */
     protected abstract Execution<?> execution();
@@ -121,8 +121,12 @@ public abstract class RunDetails {
     /** X, shape (n, d), as numbers. */
     public final double[][] models() {
         requireOpen();
-        NDArray X = storedState == null ? execution().state().models() : (NDArray) storedState.get("models");
-        Records.require(X != null, "models() needs the algorithm's code, got none; state() lists the saved arrays");
+        NDArray X = storedState.isEmpty()
+                ? execution().state().models()
+                : storedState
+                        .map(parts -> (NDArray) parts.get("models"))
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                "models() needs the algorithm's code, got none; state() lists the saved arrays"));
         Rows.requireOnHeap("models()", X, "model(client) gives one client's, and model() the mean");
         try (NDManager scope = execution().newManager()) {
             return rows(Rows.view(X, scope));
@@ -167,8 +171,8 @@ public abstract class RunDetails {
      */
     public final <T> T state(Function<Map<String, Object>, T> look) {
         requireOpen();
-        Map<String, Object> parts =
-                storedState == null ? Records.components(execution().state()) : new LinkedHashMap<>(storedState);
+        Map<String, Object> parts = new LinkedHashMap<>(
+                storedState.orElseGet(() -> Records.components(execution().state())));
         if (execution().buffers().save() != null)
             parts.put("optimizerBuffers", execution().buffers().save());
         try (NDManager scope = execution().newManager()) {
