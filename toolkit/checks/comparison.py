@@ -99,6 +99,7 @@ CORRECTIONS: dict[str, Callable[[Case], bool]] = {
     ),
     "a dropped upload undoes no work, and is acknowledged": lambda case: case.has("server", "drop"),
     "each phase has faults of its own": lambda case: case.has("drop") and case.calls("GradientTracking|KlAdam|EuclideanAdam|DFedSam|Fzoos"),
+    "normal numbers are those of Java 17": lambda case: case.calls("FedZo|JustOneByte|DpSgd") and case.changes_only("models"),
     "push-sum's dropped shares arrive later": lambda case: case.has("drop") and case.calls("PushSum"),
     "an overtaken or damaged message is added as it arrives, which rounds differently": lambda case: (
         case.has("reorder|damage") and (case.changes_only("models") or case.calls("TopK|Choco"))

@@ -131,13 +131,14 @@ class Grading(unittest.TestCase):
         self.assertEqual(("first.ipynb", 40 * 16 * (7850 + 4)), (first["submission"], int(first["bytes"])))
         self.assertEqual([("0", 0.1)] * 2, [(row["bytes"], round(float(row["score"]), 1)) for row in others])  # they guess
 
-    def test_the_challenge_of_release_0_6_0_gives_the_points_that_it_gave_then(self) -> None:
+    def test_the_challenge_of_release_0_6_0_is_graded_as_then_but_refuses_an_entry_that_sends_nothing(self) -> None:
         answers = MATRIX_TRICKS | {"too-much": "Algorithm<?> entry() { return new GossipSgd(1); }"}
         sources = Path(shutil.copytree(RESOURCES / "stored/0.6.0", Path(self.enterContext(tempfile.TemporaryDirectory())) / "stored"))
         source, alone = sources / "challenge/challenge.ipynb", "new LocalOnly())"
         source.write_text(source.read_text("utf-8").replace(alone, alone + ".channel(new Channel())"), "utf-8")  # the changelog's step
         results = self.grade("challenge", 1, answers, sources)
-        self.assertEqual({"silent": {}, "overload": {}, "too-much": {"entry-test": 18}}, {name: r[0] for name, r in results.items()})
+        lost = {"entry-test": 18}
+        self.assertEqual({"silent": lost, "overload": {}, "too-much": lost}, {name: r[0] for name, r in results.items()})
         self.assertFalse(self.ranking.exists())
 
 
