@@ -55,6 +55,10 @@ class Case:
         ran = resumed is not None and all("refusal" not in result for result in (resumed, self.now["result"]))
         return ran and not self.now["corrected"]
 
+    def corrected(self, words: str) -> bool:
+        """Whether a corrected rule with these words concerns the run that the release has saved."""
+        return words in self.now.get("corrected", "")
+
     def said(self, words: str) -> bool:
         """Whether the release has warned with these words."""
         return any(words in line for line in self.before["warnings"])
@@ -99,7 +103,9 @@ CORRECTIONS: dict[str, Callable[[Case], bool]] = {
     ),
     "a dropped upload undoes no work, and is acknowledged": lambda case: case.has("server", "drop"),
     "each phase has faults of its own": lambda case: case.has("drop") and case.calls("GradientTracking|KlAdam|EuclideanAdam|DFedSam|Fzoos"),
-    "normal numbers are those of Java 17": lambda case: case.calls("FedZo|JustOneByte|DpSgd") and case.changes_only("models"),
+    "normal numbers are those of Java 17": lambda case: (
+        case.changes_only("models") and (case.corrected("normal noise depended") or case.corrected("followed from its seed"))
+    ),
     "push-sum's dropped shares arrive later": lambda case: case.has("drop") and case.calls("PushSum"),
     "an overtaken or damaged message is added as it arrives, which rounds differently": lambda case: (
         case.has("reorder|damage") and (case.changes_only("models") or case.calls("TopK|Choco"))

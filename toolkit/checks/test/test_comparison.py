@@ -8,7 +8,7 @@ from . import with_output
 RESULT = {"models": 1, "messages": 2, "bytes": 3, "time": 4.0}
 
 
-def case(traits=("shipped",), warnings=(), said=(), resumed=RESULT, corrected=True, **changes):
+def case(traits=("shipped",), warnings=(), said=(), resumed=RESULT, corrected="the loop was shorter", **changes):
     now = {"seed": 7, "traits": traits, "result": RESULT | changes, "resumed": resumed, "warnings": said, "corrected": corrected}
     return Case({"result": RESULT, "warnings": warnings}, now)
 
@@ -33,7 +33,7 @@ class ComparisonTest(unittest.TestCase):
 
     @mock.patch.dict(CORRECTIONS, {"a longer loop has new mini-batches": longer_loop}, clear=True)
     def test_other_numbers_need_a_rule_that_keeps_stores_from_reusing_them(self):
-        self.assertEqual(UNEXPLAINED, verdict(case(["typed LONG_LOOP", "data"], corrected=False, models=9)))
+        self.assertEqual(UNEXPLAINED, verdict(case(["typed LONG_LOOP", "data"], corrected="", models=9)))
 
     @mock.patch.dict(REWORDED, {r"has had no effect, since (\w+) has sent": r"has no effect, since \1 sends"}, clear=True)
     def test_a_warning_may_be_reworded_but_not_lost(self):

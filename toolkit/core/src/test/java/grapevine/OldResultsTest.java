@@ -9,8 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.algorithms.FedZo;
+import grapevine.algorithms.GossipSgd;
 import grapevine.algorithms.ParallelSgd;
 import grapevine.algorithms.Scaffold;
+import grapevine.attacks.GaussianNoise;
 import grapevine.data.Digits;
 import grapevine.fixtures.ForgedRuns;
 import grapevine.graph.Topology;
@@ -71,6 +74,20 @@ class OldResultsTest {
         assertComputesOnlyTheCorrectedRun(
                 file,
                 sweep -> (Files.exists(file) ? sweep.reuse(file) : sweep).run(2).publish(file));
+    }
+
+    @Test
+    void theLastReleasesRunsWithNormalNoiseAreComputedAgain() throws IOException {
+        Path file = folder.resolve("noise.json");
+        Sweep sweep = Sweep.of(Experiment.ring(3).task(Agreement.from(0, 4, 8)))
+                .setting("plain", e -> e.algorithm(new GossipSgd()))
+                .setting("random directions", e -> e.algorithm(new FedZo()))
+                .setting("noisy attack", e -> e.algorithm(new GossipSgd()).attack(1, new GaussianNoise(1)))
+                .seeds(0)
+                .saveTo(file);
+        var _ = sweep.run(2);
+        withRevision(6, file);
+        assertEquals(2, sweep.run(2).computed());
     }
 
     @Test

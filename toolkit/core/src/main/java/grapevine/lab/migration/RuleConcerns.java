@@ -1,11 +1,21 @@
 package grapevine.lab.migration;
 
 import grapevine.algorithms.Bristle;
+import grapevine.algorithms.Cbo;
+import grapevine.algorithms.CurriculumFedAvg;
+import grapevine.algorithms.FedAmd;
 import grapevine.algorithms.FedAvg;
 import grapevine.algorithms.FedGela;
+import grapevine.algorithms.FedZo;
+import grapevine.algorithms.Fzoos;
+import grapevine.algorithms.GossipLangevin;
+import grapevine.algorithms.JustOneByte;
 import grapevine.algorithms.Kafal;
+import grapevine.algorithms.SybilWall;
+import grapevine.attacks.GaussianNoise;
 import grapevine.base.Records;
 import grapevine.base.Shares;
+import grapevine.channel.LogNormalTime;
 import grapevine.channel.RandomK;
 import grapevine.channel.TopK;
 import grapevine.core.LocalParameters;
@@ -21,6 +31,7 @@ import grapevine.lab.setup.Given;
 import grapevine.lab.setup.OwnBlocks;
 import grapevine.lab.setup.OwnTask;
 import grapevine.lab.setup.Setup;
+import grapevine.metrics.PosteriorPredictive;
 import grapevine.schedules.Curriculum;
 import grapevine.simulation.cost.LinkSpeeds;
 import grapevine.simulation.plan.RunPlan;
@@ -63,10 +74,23 @@ final class RuleConcerns {
         return part instanceof Record && CodeHash.isToolkit(part.getClass());
     }
 
-    /** Only the code of cells is searched for that call. */
     static boolean mayPull(Setup setup) {
+        return mayCall(setup, "NamedMessage.pull");
+    }
+
+    /** Only the code of cells is searched for a call. */
+    private static boolean mayCall(Setup setup, String method) {
         return !CodeHash.isFromCell(setup.algorithm())
-                || CellCode.mayCall(setup.algorithm().getClass(), "grapevine/core/NamedMessage.pull");
+                || CellCode.mayCall(setup.algorithm().getClass(), "grapevine/core/" + method);
+    }
+
+    /** Whether the rounds draw normal numbers. Some algorithms make their other random choices from these. */
+    static boolean drawsNormals(Setup setup) {
+        return has(setup, Cbo.class, FedZo.class, Fzoos.class, GossipLangevin.class, JustOneByte.class)
+                || has(setup, Bristle.class, CurriculumFedAvg.class, FedAmd.class, SybilWall.class)
+                || has(setup, GaussianNoise.class, LogNormalTime.class, PosteriorPredictive.class)
+                || names(setup, "vae")
+                || (isOwn(setup) && (mayCall(setup, "Local.gaussian") || mayCall(setup, "Party.gaussian")));
     }
 
     static boolean trainsWith(Setup setup, Class<?> option) {

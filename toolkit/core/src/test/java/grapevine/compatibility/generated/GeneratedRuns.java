@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Runs generated experiments on whichever Grapevine is on the class path, and writes a line of JSON for each.
@@ -50,7 +51,9 @@ public final class GeneratedRuns {
         List<String> notes = StandardError.linesOf(() -> outcome.put(
                 "resumed",
                 result(() -> new GeneratedExperiment(seed).experiment().resume(file))));
-        outcome.put("corrected", notes.stream().anyMatch(line -> line.contains("today's rules")));
+        outcome.put(
+                "corrected",
+                notes.stream().filter(line -> line.contains("today's rules")).collect(Collectors.joining()));
         return outcome;
     }
 
