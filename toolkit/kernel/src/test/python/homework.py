@@ -136,6 +136,7 @@ class Homework(unittest.TestCase):
     def test_lab_grade_gives_each_student_the_points_and_returns_no_secret(self):
         grade_with_lab(self.folder, self.students)
 
+    @long
     def test_nbgrader_gives_the_same_points_and_warns_after_a_test_has_changed(self):
         grade_with_nbgrader(self.folder, self.students)
         change_a_test(self.folder, "no-cells")

@@ -171,6 +171,7 @@ class Commands(LabCase):
         own_jdk = list(BUILD.glob("java/*")) + list(BUILD.glob("conda/lib/jvm"))  # ./lab prefers it to JAVA_HOME
         return f"{home}/data,{home}/djl,{home}/djl/jna,{'null' if own_jdk else name}"
 
+    @long
     def test_two_jupyters_open_their_own_folders_and_keep_their_own_settings(self):
         (self.folder / "week 1").mkdir()
         self.notebook("week 1/mine.ipynb")
@@ -424,6 +425,7 @@ class Commands(LabCase):
         self.call("sh", "-c", f"mkdir elsewhere && cd elsewhere && {printed}")
         self.assertIn("done: 1", self.lab("exec", "-", typed=sweep))
 
+    @long
     def test_peer_makes_keys_and_runs_a_plan_whose_code_was_accepted(self):
         keys = [re.search("[0-9a-f]{64}", self.lab("peer", "--new-key", f"{site}/site.key"))[0] for site in "ab"]
         with socket.socket() as one, socket.socket() as other:

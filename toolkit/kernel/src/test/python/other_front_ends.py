@@ -1,5 +1,7 @@
 """Outputs in Notebook 7, and in an imitation of a front end with a frame for each cell. They are part of jupyterlab.py."""
 
+from effort import long
+
 CELLS = (
     'var run = Experiment.ring(4).consensusOnly().run(5); run.chart("consensusDistance")',
     'run.film("value")',
@@ -49,6 +51,7 @@ class OtherFrontEndTests:
             self.assertEqual(1, cell.locator(":is(img, .js-plotly-plot, .grapevine-animation svg):visible").count())
         self.assertEqual([0, 1], [cell.locator("pre:visible").count() for cell in (menu, playground)])
 
+    @long
     def test_without_jupyterlabs_page_outputs_appear_once_and_stay_live(self):
         """By its name it is the last, since it needs a page and a kernel of its own."""
         self.end_kernel()

@@ -505,6 +505,7 @@ class FromCheckout(Installed):
     def test_the_readme_runs_outside_the_checkout(self):
         self.run_ten_lines(fewer_rounds)
 
+    @long
     def test_papermill_sets_parameters_and_the_exported_scripts_print_the_same(self):
         parts, draw = [*'"\\\n\r\t\0\x1a\x85\u2028é😀7', "u0022", "*/", "//", '"""', "\n%who", "\n// %%\n"], random.Random(0)
         texts = ["".join(draw.choices(parts, k=6)) for _ in range(100)]

@@ -148,11 +148,12 @@ class EditedNotebookTest {
     @MethodSource("seeds")
     void everyStoreGivesTheFreshResultAndRepeatsOnlyTheCheck(long seed) throws IOException {
         Random random = new Random(seed);
-        List<String> settings = new ArrayList<>(SETTINGS), changes = new ArrayList<>(IN_CODE);
-        Collections.shuffle(settings, random);
+        List<String> changes = new ArrayList<>(IN_CODE);
         changes.addAll(ELSEWHERE);
-        changes.addAll(settings.subList(0, TestSize.LONG || seed > 0 ? settings.size() : 6));
-        for (int back = 0; back < 4; back++) changes.add(changes.get(random.nextInt(changes.size())));
+        changes.addAll(SETTINGS);
+        Collections.shuffle(changes, random);
+        if (!TestSize.LONG && seed == 0) changes.subList(8, changes.size()).clear();
+        for (int back = changes.size() / 8; back > 0; back--) changes.add(changes.get(random.nextInt(changes.size())));
         Collections.shuffle(changes, random);
         restart(random);
         double before = compare(false);

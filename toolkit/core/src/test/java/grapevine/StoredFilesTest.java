@@ -24,6 +24,7 @@ import grapevine.fixtures.RecordedOutcome;
 import grapevine.fixtures.SavedRunFile;
 import grapevine.fixtures.StoredCells;
 import grapevine.fixtures.StoredFiles;
+import grapevine.fixtures.TestSize;
 import grapevine.inference.Predictions;
 import grapevine.inference.TrainedModel;
 import grapevine.lab.clusters.JobFile;
@@ -53,6 +54,7 @@ import java.util.stream.Stream;
 import org.apache.commons.io.FilenameUtils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import tech.tablesaw.api.Table;
@@ -100,6 +102,11 @@ class StoredFilesTest {
             return FilenameUtils.getPathNoEndSeparator(path);
         }
 
+        /** Whether a run is also repeated and continued: every fourth, and all in the long run. */
+        boolean isComputed() {
+            return TestSize.LONG || Math.floorMod(path.hashCode(), 4) == 0;
+        }
+
         String release() {
             return path.split("/", 2)[0];
         }
@@ -116,6 +123,7 @@ class StoredFilesTest {
     }
 
     @TestFactory
+    @Tag("slow")
     List<DynamicTest> everyStoredFileOpensWhole() throws IOException {
         try (Stream<Path> files = Files.walk(StoredFiles.FOLDER)) {
             return files.filter(Files::isRegularFile)
@@ -211,9 +219,10 @@ class StoredFilesTest {
             assertState(stored, file, run, opened.hasOtherRules());
             assertHistory(file.history(), run);
             outcome.assertSameForks(run);
-            assertRepeatedUnlessCorrected(stored, file, run);
             run.save(again);
             assertSavedAgain(stored, file, SavedRunFile.read(again));
+            if (!stored.isComputed()) return;
+            assertRepeatedUnlessCorrected(stored, file, run);
             if (stored.path().equals(REFUSED)) return;
             double epsilon = epsilon(run);
             run.run(1).save(again);

@@ -26,6 +26,9 @@ class ReleasedManualTest {
     private static final Path ROOT = Path.of("../..");
     private static final String BREAKS = "toolkit/checks/intended-breaks.txt";
 
+    private static final boolean LONG = "yes".equals(System.getenv("LAB_LONG"));
+    private static final String ONLY_IN_LONG_RUN = "(notebooks/(papers|systems)|docs/homework)/.*ipynb";
+
     /** The manual shows DJL's calls too, and some of ours have the same names. */
     private static final List<String> OF_ARRAYS =
             Stream.of(NDArray.class.getMethods()).map(Method::getName).toList();
@@ -64,7 +67,9 @@ class ReleasedManualTest {
         List<IntendedBreak> breaks = intendedBreaks();
         try (FileSystem release = LastRelease.files(folder);
                 CellCompiler compiler = new CellCompiler()) {
-            List<UserDocument> documents = UserDocument.all(release.getPath("/"));
+            List<UserDocument> documents = UserDocument.all(release.getPath("/")).stream()
+                    .filter(document -> LONG || !document.name().matches(ONLY_IN_LONG_RUN))
+                    .toList();
             for (String kind : List.of(".md", ".ipynb", ".java"))
                 assertTrue(
                         documents.stream()
@@ -78,12 +83,13 @@ class ReleasedManualTest {
             assertTrue(
                     faults.isEmpty(),
                     "Keep these working, or list them in " + BREAKS + ":\n" + String.join("\n", faults));
-            assertEquals(
-                    List.of(),
-                    breaks.stream()
-                            .filter(one -> !checker.needs(one, breaks, documents))
-                            .toList(),
-                    "These break nothing; remove them from " + BREAKS);
+            if (LONG)
+                assertEquals(
+                        List.of(),
+                        breaks.stream()
+                                .filter(one -> !checker.needs(one, breaks, documents))
+                                .toList(),
+                        "These break nothing; remove them from " + BREAKS);
         }
     }
 
