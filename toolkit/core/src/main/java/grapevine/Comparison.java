@@ -5,7 +5,7 @@ import grapevine.base.Facades;
 import grapevine.base.files.FileNames;
 import grapevine.charts.Chart;
 import grapevine.charts.Drawable;
-import grapevine.charts.Tables;
+import grapevine.charts.csv.SpreadsheetCsv;
 import grapevine.core.StoppingRule;
 import grapevine.core.arrays.NotFinite;
 import grapevine.lab.experiments.ExperimentSettings;
@@ -142,7 +142,7 @@ public final class Comparison extends Facade<RunGroup> implements AutoCloseable,
 
     /** Writes {@link #table()} to a CSV file, completely or not at all. */
     public Comparison csv(Path path) {
-        Tables.save(table(), path);
+        SpreadsheetCsv.save(table(), path);
         return this;
     }
 

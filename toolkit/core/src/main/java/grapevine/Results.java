@@ -5,8 +5,9 @@ import grapevine.base.files.FileNames;
 import grapevine.charts.Chart;
 import grapevine.charts.Curves;
 import grapevine.charts.Drawable;
+import grapevine.charts.Style;
 import grapevine.charts.SweepPlot;
-import grapevine.charts.Tables;
+import grapevine.charts.csv.SpreadsheetCsv;
 import grapevine.core.ConfidenceInterval;
 import grapevine.core.History;
 import grapevine.lab.pictures.Origin;
@@ -262,7 +263,8 @@ public final class Results extends Facade<SweepView> implements Drawable {
 
     /**
      * {@link #table(String)} in LaTeX, for the package {@code booktabs}. The best value of each setting is bold, and so
-     * are all that look equal to it: the highest accuracy, the lowest loss. For your own metrics, {@link Sweep#highest}
+     * are those that the seeds cannot tell from it, as in {@link #against}. If that is the whole row, or if there is one
+     * seed, nothing is bold. For your own metrics, {@link Sweep#highest}
      * or {@link Sweep#lowest} defines which value is best. A table that is too wide for one column spans both, and
      * shrinks if it still does not fit.
      */
@@ -272,7 +274,7 @@ public final class Results extends Facade<SweepView> implements Drawable {
 
     /** {@link #latex(String)} with a label for references, such as {@code tab:accuracy}; empty for none. */
     public String latex(String metric, String label) {
-        return inside().latexTable(metric, label, null);
+        return inside().latexTable(metric, label, null, Style.SANS);
     }
 
     /**
@@ -283,8 +285,18 @@ public final class Results extends Facade<SweepView> implements Drawable {
      * need.
      */
     public String latex(String metric, String label, DoubleFunction<String> format) {
+        return latex(metric, label, format, Style.SANS);
+    }
+
+    /** {@link #latex(String, String)} with formulas in names: {@code latex("accuracy", "", Style.SERIF.math(true))}. */
+    public String latex(String metric, String label, Style style) {
+        return inside().latexTable(metric, label, null, style);
+    }
+
+    /** {@link #latex(String, String, DoubleFunction)} with the formulas of a style in its names. */
+    public String latex(String metric, String label, DoubleFunction<String> format, Style style) {
         Arguments.required("latex", format);
-        return inside().latexTable(metric, label, format);
+        return inside().latexTable(metric, label, format, style);
     }
 
     /**
@@ -297,7 +309,7 @@ public final class Results extends Facade<SweepView> implements Drawable {
 
     /** Writes {@link #tidy} to a CSV file, completely or not at all. */
     public Results csv(Path path) {
-        Tables.save(tidy(), path);
+        SpreadsheetCsv.save(tidy(), path);
         return this;
     }
 

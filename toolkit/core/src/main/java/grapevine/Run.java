@@ -8,6 +8,7 @@ import grapevine.charts.Curves;
 import grapevine.charts.Drawable;
 import grapevine.charts.Pictures;
 import grapevine.charts.Tables;
+import grapevine.charts.csv.SpreadsheetCsv;
 import grapevine.core.History;
 import grapevine.core.Metric;
 import grapevine.core.StoppingRule;
@@ -482,7 +483,7 @@ public final class Run extends Facade<LiveRun> implements AutoCloseable, Drawabl
      * spreadsheet takes it for a formula. Other readers, such as pandas, keep that apostrophe.
      */
     public Run csv(Path path) {
-        Tables.save(table(), path);
+        SpreadsheetCsv.save(table(), path);
         return this;
     }
 

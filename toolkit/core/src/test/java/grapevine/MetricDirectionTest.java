@@ -38,7 +38,7 @@ class MetricDirectionTest {
     }
 
     private static Sweep on(String score) {
-        return Sweep.of(Experiment.complete(2).task(new Scored(score))).seeds(0);
+        return Sweep.of(Experiment.complete(2).task(new Scored(score))).seeds(0, 1);
     }
 
     private static Sweep tuning(String score) {

@@ -13,8 +13,10 @@ import grapevine.charts.figure.PlotlyText;
 import grapevine.charts.figure.StrictJson;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.figure.Words;
+import grapevine.charts.internal.text.Typesetter;
 import grapevine.charts.json.JsonNode;
 import grapevine.charts.json.ObjectNode;
+import grapevine.charts.latex.LatexText;
 import grapevine.charts.render.Grid;
 import grapevine.charts.render.Labels;
 import grapevine.charts.render.MissingGlyphs;
@@ -165,6 +167,13 @@ public final class Chart extends EditableChart<Chart> implements Drawable {
         return (grid != null ? grid : new Grid(1, plots(), "", false)).caption();
     }
 
+    @Override
+    protected String latexCaption() {
+        return Typesetter.of(plots().getFirst()).math()
+                ? LatexText.withFormulas(caption())
+                : LatexText.escape(caption());
+    }
+
     /** The width of the picture in pixels of the page. */
     public int width() {
         return layout.width;
@@ -300,7 +309,7 @@ public final class Chart extends EditableChart<Chart> implements Drawable {
 
     /**
      * The same chart in the size in which it will be printed: {@code chart.size(Size.ONE_COLUMN)}. If its texts need
-     * more room, it grows downwards, or its font shrinks. The size of a film is that of its still image.
+     * more room, it grows downwards or its font shrinks, and {@code save} says so. The size of a film is that of its still image.
      *
      * <p>The legend names its factor once, and stands in a free corner of the plot if there is one, unless you chose
      * its place. At every size but {@link Size#SLIDE}, the default title and subtitle are left to the {@link #caption}.
@@ -308,8 +317,8 @@ public final class Chart extends EditableChart<Chart> implements Drawable {
      *
      * <p>The plots keep at least 45 % of the chosen height. Titles and names break into lines, and names below a plot
      * slant if they do not fit side by side. An axis leaves out names only if they number clients or classes, or if
-     * there are more than 12 below a plot or 40 beside it. Numbers in a heat map and labels of dots are left out if
-     * they have no room, and {@code save} says so. Calls such as {@code colors} still take the long names of curves, as
+     * there are more than 100. Numbers in a heat map and labels of dots are left out if they have no room. {@code save}
+     * says what is missing. Calls such as {@code colors} still take the long names of curves, as
      * in {@code drop = 0.1}.
      */
     public Chart size(Size size) {
@@ -362,7 +371,7 @@ public final class Chart extends EditableChart<Chart> implements Drawable {
 
     /**
      * Writes the chart in the format that the file's name ends in, completely or not at all. It warns on {@link
-     * System#err} of characters that the font lacks, of a font that had to shrink, and of labels of ticks or dots that have no room.
+     * System#err} of characters that the font lacks, of a size or font that had to change, and of labels that have no room.
      *
      * <p>Names are never read as markup. The fonts come with Grapevine and are embedded, so every system draws the same
      * figure. For characters that they lack, such as Chinese ones, SVG and HTML use the viewer's fonts.
@@ -376,13 +385,15 @@ public final class Chart extends EditableChart<Chart> implements Drawable {
                 folder == null || Files.isDirectory(folder),
                 "save(file) needs a folder that is there, got " + file + "; Files.createDirectories(Path.of(\""
                         + StoredPaths.text(folder) + "\")) makes it");
-        Paper.save("a chart needs", file, bytes(file));
-        if (file.toString().matches("(?s).*\\.(pdf|svg|png)")) warnOnce();
+        String ending = FileNames.ending("save(file)", file, "pdf", "svg", "png", "html", "json");
+        Paper.save("a chart needs", file, bytes(ending));
+        if (ending.matches("pdf|svg|png")) warnOnce();
         return file;
     }
 
     private synchronized void warnOnce() {
-        if (!warned) export.warnings(layout).forEach(Notice.CROWDED_FIGURE::print);
+        int rows = grid == null ? 1 : grid.rows(), columns = grid == null ? 1 : grid.columns();
+        if (!warned) export.warnings(layout, rows, columns).forEach(Notice.CROWDED_FIGURE::print);
         warned = true;
     }
 
@@ -391,9 +402,8 @@ public final class Chart extends EditableChart<Chart> implements Drawable {
         return save(FileNames.path("save(file)", file));
     }
 
-    private byte[] bytes(Path file) {
-        String name = String.valueOf(file.getFileName());
-        return switch (name.substring(name.lastIndexOf('.') + 1)) {
+    private byte[] bytes(String ending) {
+        return switch (ending) {
             case "pdf" -> export.pdf(layout);
             case "svg" -> export.svg(layout);
             case "png" -> {
@@ -401,10 +411,7 @@ public final class Chart extends EditableChart<Chart> implements Drawable {
                 yield export.png(layout);
             }
             case "html" -> Page.whole(this).getBytes(StandardCharsets.UTF_8);
-            case "json" -> json().getBytes(StandardCharsets.UTF_8);
-            default ->
-                throw new IllegalArgumentException(
-                        "save(file) needs a name that ends in .pdf, .svg, .png, .html or .json, got " + name);
+            default -> json().getBytes(StandardCharsets.UTF_8);
         };
     }
 

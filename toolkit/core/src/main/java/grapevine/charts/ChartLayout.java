@@ -134,6 +134,7 @@ final class ChartLayout {
                         .min(Comparator.<ChartLayout>comparingInt(layout -> layout.width)
                                 .thenComparing(layout -> PageLayout.breaksLegend(
                                         layout.still.get(0).figure()))
+                                .thenComparingInt(ChartLayout::height)
                                 .thenComparingDouble(layout -> -layout.plotShare()))
                         .orElseThrow());
     }

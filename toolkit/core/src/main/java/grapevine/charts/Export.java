@@ -20,6 +20,7 @@ import java.util.function.Supplier;
  * @param origin the text in the file's metadata
  */
 record Export(Size chosen, double fontSize, Supplier<String> origin) {
+    private static final int LISTED = 5; // labels in a warning
     static final Supplier<String> NOWHERE = () -> "";
     static final Export SCREEN = new Export(null, Double.NaN, NOWHERE);
 
@@ -48,8 +49,8 @@ record Export(Size chosen, double fontSize, Supplier<String> origin) {
         return Png.of(Paper.image(layout.still, page(layout)), page(layout).dots(), origin.get());
     }
 
-    /** Where the picture differs from what was asked for, each with its remedy. */
-    List<String> warnings(ChartLayout layout) {
+    /** Where a picture with so many panels differs from what was asked for, each with its remedy. */
+    List<String> warnings(ChartLayout layout, int rows, int columns) {
         List<String> warnings = new ArrayList<>();
         Size size = size();
         if (size != null && layout.width > size.across())
@@ -60,12 +61,22 @@ record Export(Size chosen, double fontSize, Supplier<String> origin) {
                     size.letters() * size.across() / layout.width,
                     Quantity.number(size.letters()),
                     Quantity.number(size.width())));
+        int asked =
+                size == null ? layout.height() : size.forPanels(rows, columns).down(layout.width);
+        if (layout.height() > asked)
+            warnings.add(String.format(
+                    Locale.ROOT,
+                    "This figure is %.2f inches high instead of %.2f, so that all its names and its legend fit."
+                            + " Choose a larger size, a smaller font, or fewer or shorter names.",
+                    page(layout).height(),
+                    page(layout).height() * asked / layout.height()));
         for (String letter : List.of("x", "y")) {
             List<String> missing = Still.missingLabels(layout.still, letter);
             if (!missing.isEmpty())
                 warnings.add("The " + letter + " axis of this figure has no room for the labels "
-                        + String.join(", ", missing)
-                        + ". Choose ticks that lie within its range and further apart, or a larger size.");
+                        + String.join(", ", missing.subList(0, Math.min(LISTED, missing.size())))
+                        + (missing.size() > LISTED ? " and " + (missing.size() - LISTED) + " more" : "")
+                        + ". Choose fewer ticks or names, all within its range, or a larger size.");
         }
         List<String> labels = layout.still.stream()
                 .flatMap(panel -> PointLabels.missing(panel.figure()).stream())

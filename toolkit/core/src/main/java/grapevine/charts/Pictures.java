@@ -108,11 +108,12 @@ public final class Pictures {
         pen.drawString(label, left + 3, top + 13);
     }
 
-    /** Writes {@link #png()} to a file, or a PDF if its name ends in {@code .pdf}; completely or not at all. */
+    /** Writes a file whose name ends in {@code .png} or {@code .pdf}, completely or not at all. */
     public Path save(Path file) {
+        boolean pdf = FileNames.ending("save(file)", file, "png", "pdf").equals("pdf");
         MissingGlyphs.reportPng(
                 rows.stream().map(row -> row.name() + row.labels()).collect(Collectors.joining()));
-        return Paper.save("pictures need", file, file.toString().endsWith(".pdf") ? Paper.pdf(image(), DPI) : png());
+        return Paper.save("pictures need", file, pdf ? Paper.pdf(image(), DPI) : png());
     }
 
     /** Saves to a file by its name, such as {@code save("digits.png")}. */

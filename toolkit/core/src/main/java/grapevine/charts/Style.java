@@ -12,6 +12,7 @@ import grapevine.charts.figure.Theme;
 import grapevine.charts.internal.text.Typeface;
 import grapevine.charts.internal.text.Typesetter;
 import grapevine.charts.json.ObjectNode;
+import grapevine.charts.latex.LatexText;
 import java.awt.Color;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -76,8 +76,8 @@ public final class Style {
         ONE
     }
 
-    /** @param colors those that it gives, by the names of their curves */
-    private record Rule(Scope scope, Map<String, String> colors, Consumer<NamedCurve> change) {}
+    /** A change of the named curves, or of all. It has the colours that it gives, by the names of their curves. */
+    private record Rule(Scope scope, List<String> names, Map<String, String> colors, Consumer<NamedCurve> change) {}
 
     private final Typeface face;
     private final boolean math;
@@ -107,6 +107,11 @@ public final class Style {
      */
     public Style math(boolean formulas) {
         return new Style(face, formulas, grid, fontSize, rules, call("math", formulas));
+    }
+
+    /** A text as LaTeX that prints it as a chart of this style does, with its {@linkplain #math formulas}. */
+    public String latex(String text) {
+        return math ? LatexText.withFormulas(text) : LatexText.escape(text);
     }
 
     /** Whether plots have a grid. */
@@ -140,7 +145,7 @@ public final class Style {
         List<String> order = List.of(names);
         Map<String, String> colors = new HashMap<>();
         for (String name : order) colors.put(name, Look.inOrder(colors.size()).color());
-        return with(call("curves", (Object[]) names), new Rule(Scope.ORDER, colors, curve -> {
+        return with(call("curves", (Object[]) names), new Rule(Scope.ORDER, order, colors, curve -> {
             if (order.contains(curve.name())) curve.look(Look.inOrder(order.indexOf(curve.name())));
         }));
     }
@@ -149,13 +154,15 @@ public final class Style {
     public Style color(String curve, String color) {
         Color parsed = NamedCurve.parse("color(curve, color)", color);
         Consumer<NamedCurve> change = only("color", curve, named -> named.color(parsed));
-        return with(call("color", curve, color), new Rule(Scope.ONE, Map.of(curve, Css.hex(parsed)), change));
+        return with(
+                call("color", curve, color),
+                new Rule(Scope.ONE, List.of(curve), Map.of(curve, Css.hex(parsed)), change));
     }
 
     /** The width of all curves, in points; usually about 1.5. */
     public Style lineWidth(double points) {
         double pixels = pixels("lineWidth", points);
-        return with(Scope.ALL, call("lineWidth", points), curve -> curve.lineWidth(pixels));
+        return withAll(call("lineWidth", points), curve -> curve.lineWidth(pixels));
     }
 
     /** The width of one curve, in points. */
@@ -167,7 +174,7 @@ public final class Style {
     /** The dashes of all curves: {@code "-"}, {@code "--"}, {@code ":"} or {@code "-."}. */
     public Style lineStyle(String dashes) {
         String dash = translated("lineStyle", DASHES, dashes);
-        return with(Scope.ALL, call("lineStyle", dashes), curve -> curve.dash(dash));
+        return withAll(call("lineStyle", dashes), curve -> curve.dash(dash));
     }
 
     /** The dashes of one curve. */
@@ -182,7 +189,7 @@ public final class Style {
      */
     public Style marker(String shape) {
         String symbol = translated("marker", MARKERS, shape);
-        return with(Scope.ALL, call("marker", shape), curve -> curve.marker(symbol));
+        return withAll(call("marker", shape), curve -> curve.marker(symbol));
     }
 
     /** The marker of one curve. */
@@ -194,7 +201,7 @@ public final class Style {
     /** The size of all markers, in points; usually 4. */
     public Style markerSize(double points) {
         double pixels = pixels("markerSize", points);
-        return with(Scope.ALL, call("markerSize", points), curve -> curve.markerSize(pixels));
+        return withAll(call("markerSize", points), curve -> curve.markerSize(pixels));
     }
 
     private static double pixels(String call, double points) {
@@ -215,7 +222,8 @@ public final class Style {
     }
 
     private Style with(String method, String curve, Object value, Consumer<NamedCurve> change) {
-        return with(Scope.ONE, call(method, curve, value), only(method, curve, change));
+        Consumer<NamedCurve> ofOne = only(method, curve, change);
+        return with(call(method, curve, value), new Rule(Scope.ONE, List.of(curve), Map.of(), ofOne));
     }
 
     private static Consumer<NamedCurve> only(String method, String curve, Consumer<NamedCurve> change) {
@@ -225,8 +233,8 @@ public final class Style {
         };
     }
 
-    private Style with(Scope scope, String typed, Consumer<NamedCurve> change) {
-        return with(typed, new Rule(scope, Map.of(), change));
+    private Style withAll(String typed, Consumer<NamedCurve> change) {
+        return with(typed, new Rule(Scope.ALL, List.of(), Map.of(), change));
     }
 
     private Style with(String typed, Rule rule) {
@@ -257,13 +265,13 @@ public final class Style {
             Theme.grid(figure, grid);
         }
         Map<String, String> colors = colors(Scope.ORDER);
-        Set<String> ordered = Set.copyOf(colors.keySet());
         colors.putAll(colors(Scope.ONE));
         figures.forEach(figure -> AxisNames.allowFormulas(figure, colors.keySet()));
         List<NamedCurve> curves = NamedCurve.withBars(figures, colors.keySet());
         applyRules(curves);
         SpareLooks.colors(curves, colors);
-        SpareLooks.shapes(curves, ordered);
+        SpareLooks.shapes(
+                curves, rules.stream().flatMap(rule -> rule.names.stream()).collect(Collectors.toSet()));
         applyRules(curves); // dashes and markers that were asked for stay, even if they are alike
     }
 

@@ -1,8 +1,10 @@
 package grapevine.charts;
 
 import grapevine.base.Records;
+import grapevine.base.files.FileNames;
 import grapevine.charts.csv.NumberFormats;
 import grapevine.charts.csv.SpreadsheetCsv;
+import grapevine.charts.latex.Tabular;
 import grapevine.charts.render.Paper;
 import grapevine.core.History;
 import grapevine.core.Measurement;
@@ -23,7 +25,7 @@ import tech.tablesaw.api.StringColumn;
 import tech.tablesaw.api.Table;
 
 /**
- * Runs as tables, and tables as CSV files.
+ * Runs as tables, and tables as CSV and LaTeX files.
  *
  * <p>A table has a row per evaluated round. A metric such as {@code accuracy} has the column {@code accuracy}, the mean
  * over clients; if there is a number per client, also {@code accuracy_min} and {@code accuracy_max}. Cells are empty if
@@ -98,15 +100,24 @@ public final class Tables {
     }
 
     /**
-     * Writes a table to a CSV file with a line of names, completely or not at all. A text that a spreadsheet would
-     * take for a formula gets an apostrophe in front: {@code '=1+1}.
+     * Writes a table as CSV or as LaTeX, completely or not at all. In CSV, a text that a spreadsheet would take for a
+     * formula gets an apostrophe in front: {@code '=1+1}. LaTeX is a table for {@code \input}, whose numbers have at
+     * most four decimals and whose first lines name its packages.
      *
+     * @param file a name that ends in {@code .csv} or {@code .tex}
      * @return the file
      */
     public static Path save(Table table, Path file) {
-        Records.require(
-                file != null && file.toAbsolutePath().getFileName() != null,
-                "csv(path) needs a file to be written, got " + file);
-        return Paper.save("a table needs", file, SpreadsheetCsv.format(table).getBytes(StandardCharsets.UTF_8));
+        return save(table, file, Style.SANS);
+    }
+
+    /** Writes a table with the formulas of a style: {@code Tables.save(table, Path.of("a.tex"), Style.SERIF.math(true))}. */
+    public static Path save(Table table, Path file, Style style) {
+        String call = "save(table, file)";
+        Records.require(table != null && table.columnCount() > 0, call + " needs a table with columns, got none");
+        Records.require(style != null, "save(table, file, style) needs a style, got null; Style.SERIF.math(true)");
+        if (FileNames.ending(call, file, "csv", "tex").equals("csv")) return SpreadsheetCsv.save(table, file);
+        return Paper.save(
+                "a table needs", file, Tabular.of(table, style::latex).file().getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -3,7 +3,7 @@ package grapevine.inference;
 import static grapevine.base.Records.require;
 
 import grapevine.base.files.FileNames;
-import grapevine.charts.Tables;
+import grapevine.charts.csv.SpreadsheetCsv;
 import grapevine.data.tables.loading.NewRows;
 import grapevine.inference.models.OutputEncoding;
 import grapevine.inference.models.OutputEncoding.Kind;
@@ -189,7 +189,7 @@ public final class Predictions {
      * @throws java.io.UncheckedIOException if it cannot be written
      */
     public Predictions csv(Path path) {
-        Tables.save(table(), path);
+        SpreadsheetCsv.save(table(), path);
         return this;
     }
 

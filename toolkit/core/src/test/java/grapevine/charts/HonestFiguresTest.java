@@ -158,7 +158,7 @@ class HonestFiguresTest {
         assertEquals(
                 1,
                 PrintedChart.of(CHART.y(y -> y.ticks(0.5, 30)).y(y -> y.log())).count("30"));
-        String advice = ". Choose ticks that lie within its range and further apart, or a larger size.";
+        String advice = ". Choose fewer ticks or names, all within its range, or a larger size.";
         assertEquals(
                 "The y axis of this figure has no room for the labels 2" + advice,
                 warnings(CHART.y(y -> y.ticks(0, 2).range(0, 1))));

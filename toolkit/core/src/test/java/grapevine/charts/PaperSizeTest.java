@@ -16,10 +16,15 @@ import grapevine.fixtures.PrintedChart;
 import grapevine.fixtures.SampleHistories;
 import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import tech.tablesaw.api.IntColumn;
+import tech.tablesaw.api.StringColumn;
+import tech.tablesaw.api.Table;
 import tech.tablesaw.plotly.components.Figure;
 import tech.tablesaw.plotly.components.Layout;
 import tech.tablesaw.plotly.traces.ScatterTrace;
@@ -142,6 +147,50 @@ class PaperSizeTest {
         assertEquals(Size.inches(6.9, 3).down(), grid.size(Size.inches(6.9, 3)).height());
     }
 
+    private static List<String> warnings(Plot plot) {
+        return new Export(Size.ONE_COLUMN, Double.NaN, Export.NOWHERE)
+                .warnings(ChartLayout.of(plot.chart().plots().getFirst(), Size.ONE_COLUMN), 1, 1);
+    }
+
+    private static Table sites(int count) {
+        return Table.create(
+                StringColumn.create("site", IntStream.range(0, count).mapToObj(i -> "S" + (7 * i + 3))),
+                IntColumn.indexColumn("gain", count, 0));
+    }
+
+    @Test
+    void aFigureKeepsItsSizeAndAllNamesOrSaysWhatDoesNotFit() {
+        assertEquals(List.of(), warnings(Plot.of(sites(8), "gain", "site")));
+        for (Plot plot : List.of(Plot.of(sites(45), "gain", "site"), Plot.of(sites(45), "site", "gain"))) {
+            assertEquals(
+                    45,
+                    PrintedChart.of(plot.chart().size(Size.ONE_COLUMN)).lines().stream()
+                            .filter(line -> line.text().matches("S\\d+"))
+                            .count());
+            assertTrue(warnings(plot).getFirst().matches("This figure (is .* high instead of 2.30|has a font of).*"));
+        }
+        assertTrue(warnings(Plot.of(sites(150), "site", "gain")).getFirst().contains("no room for the labels S10, "));
+    }
+
+    @Test
+    void aLongLegendStandsInColumns() {
+        Plot curves = Plot.of("s0", new int[] {0, 1}, new int[] {0, 1});
+        for (int i = 1; i < 100; i++) curves = curves.and("s" + i, new int[] {0, 1}, new int[] {i, i + 1});
+        assertTrue(curves.chart().size(Size.ONE_COLUMN).height() < 2 * Size.ONE_COLUMN.down());
+    }
+
+    @Test
+    void aCurveThatAStyleDoesNotNameTakesOtherDashesThanThoseItNames() {
+        Chart chart = Plot.of("one", new int[] {0, 1}, new int[] {0, 1})
+                .and("two", new int[] {0, 1}, new int[] {1, 2})
+                .chart()
+                .style(Style.SERIF.lineStyle("one", "--"));
+        List<String> dashes = Words.curves(chart.figure()).stream()
+                .map(curve -> curve.at("/line/dash").asText())
+                .toList();
+        assertEquals(1, Collections.frequency(dashes, "dash"), dashes.toString());
+    }
+
     @Test
     void labelsThatWouldOverlapAreLeftOutWithAWarning() {
         FigureBuilder plot = new FigureBuilder("", 720, 420);
@@ -165,7 +214,7 @@ class PaperSizeTest {
                 && labels.stream().allMatch(label -> label.text().startsWith("v")));
         assertEquals(List.of("", "labels: n"), texts(chart));
         List<String> warnings = new Export(Size.ONE_COLUMN, Double.NaN, Export.NOWHERE)
-                .warnings(ChartLayout.of(chart.plots().get(0), Size.ONE_COLUMN));
+                .warnings(ChartLayout.of(chart.plots().get(0), Size.ONE_COLUMN), 1, 1);
         assertTrue(
                 warnings.get(0)
                         .startsWith("This figure has no room for the labels of " + (20 - labels.size()) + " dots"),

@@ -2,10 +2,24 @@ package grapevine.base.files;
 
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Locale;
 
 /** Turns the name of a file, as a user typed it, into a path. */
 public final class FileNames {
     private FileNames() {}
+
+    /**
+     * The one of these endings that a file's name has, in small or capital letters.
+     *
+     * @param endings in small letters, without the dot
+     * @throws IllegalArgumentException if it has none of them
+     */
+    public static String ending(String call, Path file, String... endings) {
+        String name = file == null ? "null" : String.valueOf(file.getFileName());
+        for (String ending : endings) if (name.toLowerCase(Locale.ROOT).endsWith("." + ending)) return ending;
+        String known = ("." + String.join(", .", endings)).replaceFirst(", ([^,]+)$", " or $1");
+        throw new IllegalArgumentException(call + " needs a name that ends in " + known + ", got " + name);
+    }
 
     /**
      * As {@link Path#of(String, String...)}, but an empty name does not stand for the current folder.

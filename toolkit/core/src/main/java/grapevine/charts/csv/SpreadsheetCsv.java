@@ -1,5 +1,9 @@
 package grapevine.charts.csv;
 
+import grapevine.base.files.FileNames;
+import grapevine.charts.render.Paper;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
@@ -14,6 +18,12 @@ public final class SpreadsheetCsv {
     private static final Pattern NUMBER = Pattern.compile("[+-](\\d++\\.?\\d*+|\\.\\d++)([eE][+-]?\\d++)?");
 
     private SpreadsheetCsv() {}
+
+    /** Writes a file whose name ends in {@code .csv}, completely or not at all. */
+    public static Path save(Table table, Path file) {
+        FileNames.ending("csv(path)", file, "csv");
+        return Paper.save("a table needs", file, format(table).getBytes(StandardCharsets.UTF_8));
+    }
 
     /** The names of the columns, then a line per row. Missing values are empty. */
     public static String format(Table table) {

@@ -18,6 +18,11 @@ public final class ChartNotes {
                 MissingSeeds.note(figure.withObject("/layout"), MissingSeeds.ALL, String.join("; ", remarks)));
     }
 
+    /** A chart's caption in LaTeX, with the formulas of its style. */
+    public static String latexCaption(EditableChart<?> chart) {
+        return chart.latexCaption();
+    }
+
     /** The chart with its subtitle in the picture, also at a paper's size. */
     public static <C extends EditableChart<C>> C withSubtitle(C chart) {
         return chart.changeEach(figure -> Words.keep(figure.withObject("/layout"), "subtitle"));

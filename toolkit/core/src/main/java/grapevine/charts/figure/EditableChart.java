@@ -11,4 +11,7 @@ public abstract class EditableChart<C extends EditableChart<C>> {
 
     /** A copy under a title that a paper's size leaves to the caption. */
     protected abstract C defaultTitle(String text);
+
+    /** Its caption in LaTeX, with the formulas of its style. */
+    protected abstract String latexCaption();
 }

@@ -41,6 +41,7 @@ public record Look(String color, String dash, String symbol) {
     /** Viridis, with a yellow that is dark enough for lines on white. */
     public static final List<String> ORDERED = List.of("#440154", "#3B62A8", "#21918C", "#5EC962", "#E0B400");
 
+    private static final int CYCLE = 30; // curves, after which colours and dashes would meet again
     private static final double ALIKE = 10; // degrees of hue
     private static final double DISTINCT = 35;
 
@@ -73,7 +74,7 @@ public record Look(String color, String dash, String symbol) {
 
     /** The look of the i-th curve of a paper, whichever others a chart shows. */
     public static Look inOrder(int i) {
-        return look(SPARE.get(i % SPARE.size()), i);
+        return look(SPARE.get(i % SPARE.size()), i + i / CYCLE);
     }
 
     private static Look look(String color, int dash) {
@@ -104,7 +105,7 @@ public record Look(String color, String dash, String symbol) {
 
     /** Whether a reader could take a colour for one of some others. */
     static boolean isAlike(String color, Collection<String> others) {
-        return distance(color, others) < ALIKE;
+        return distance(color, others) < 2 * ALIKE;
     }
 
     /** The degrees from a colour's hue to the nearest of some others, {@link #DISTINCT} at most. */

@@ -71,10 +71,10 @@ final class AxisLayout {
         return settings.path("showticklabels").asBoolean(true) ? ticks.major() : List.of();
     }
 
-    /** The chosen ticks that have no label, since they lie outside the axis or too close to another one. */
+    /** The names or chosen ticks that have no label, since they lie outside the axis or too close to another one. */
     List<String> missingLabels() {
         if (!isVisible() || !settings.path("showticklabels").asBoolean(true)) return List.of();
-        List<String> missing = new ArrayList<>();
+        List<String> missing = new ArrayList<>(NameTicks.missing(figure, id, labels()));
         for (JsonNode chosen : settings.path("tickvals"))
             if (!settings.has("ticktext")
                     && !(chosen.asDouble() == 0 && settings.has(LogGaps.ZERO))

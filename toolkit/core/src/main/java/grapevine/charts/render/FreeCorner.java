@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A corner of a plot in which the legend covers nothing.
+ * A corner of a plot in which the legend covers nothing, neither in a file nor on a screen, where it is larger.
  *
  * @param panel the index of the plot
  */
 public record FreeCorner(int panel, boolean left, boolean top) {
     private static final double EDGE = 0.02; // of the plot, between its edge and the legend
-    private static final double AIR = 3; // pixels between the legend and the data
+    private static final double AIR = 8; // pixels between the legend and the data, which plotly's axes shift a little
     private static final double HIGHEST = 0.9; // of the plot, which may have grown for a higher legend
 
     /**
@@ -34,8 +34,12 @@ public record FreeCorner(int panel, boolean left, boolean top) {
             bare.withObject("/layout").put("showlegend", false);
             Occupied occupied = new Occupied(Labels.withRoomForNotes(bare));
             Rectangle2D plot = occupied.page.plot();
-            double width = legend.width() + EDGE * plot.getWidth() + AIR,
-                    height = legend.height() + EDGE * plot.getHeight() + AIR;
+            Rectangle2D live = Labels.legendShare(bare, legend);
+            double width = Math.max(legend.width(), live.getWidth() * plot.getWidth()) + EDGE * plot.getWidth() + AIR,
+                    height =
+                            Math.max(legend.height(), live.getHeight() * plot.getHeight())
+                                    + EDGE * plot.getHeight()
+                                    + AIR;
             for (int corner = 0; corner < 4 && legend.height() <= HIGHEST * plot.getHeight(); corner++) {
                 boolean left = corner % 2 == 1, top = corner < 2;
                 double x = left ? plot.getMinX() : plot.getMaxX() - width,

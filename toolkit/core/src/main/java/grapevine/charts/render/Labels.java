@@ -6,6 +6,7 @@ import grapevine.charts.internal.text.Typesetter;
 import grapevine.charts.json.ArrayNode;
 import grapevine.charts.json.JsonNode;
 import grapevine.charts.json.ObjectNode;
+import java.awt.geom.Rectangle2D;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 
@@ -117,6 +118,25 @@ public final class Labels {
         ObjectNode note = annotate(layout, still.title()).put("x", x).put("y", y);
         note.put("xanchor", "center").put("align", "center").put("yanchor", "top");
         note.put("yshift", -Math.round(still.labelDepth())).remove("font");
+    }
+
+    /** The size of a legend of one column as plotly draws it, in shares of its plot. */
+    static Rectangle2D legendShare(JsonNode figure, LegendBox still) {
+        JsonNode layout = live(figure).path("layout"), margin = layout.path("margin");
+        Rectangle2D plot = Frame.has(figure)
+                ? PageLayout.of(figure).plot()
+                : new Rectangle2D.Double(
+                        0,
+                        0,
+                        layout.path("width").asInt()
+                                - margin.path("l").asInt()
+                                - margin.path("r").asInt(),
+                        layout.path("height").asInt()
+                                - margin.path("t").asInt()
+                                - margin.path("b").asInt());
+        double width = LEGEND_SYMBOL + Typesetter.of(figure).width(String.join("\n", still.names()), Theme.PIXELS);
+        double height = legendHeight(figure, still.names(), 0) + still.titleHeight() + LEGEND_EDGES;
+        return new Rectangle2D.Double(0, 0, width / plot.getWidth(), height / plot.getHeight());
     }
 
     /** The pixels of plotly's legend, whose entries stand in equal columns unless all fit into one row. */

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  * side. Only where numbers count the rows, or very many names stand along an axis, some have no label.
  */
 final class NameTicks {
-    private static final int MOST = 40, MOST_BELOW = 12; // names that are all written
+    private static final int MOST = 100; // names that are all written
     private static final double SLANT = 35;
     private static final double SHORT = 100, LONG = 220, LONGEST_WORD = 150; // pixels of a line of a name
 
@@ -38,7 +38,7 @@ final class NameTicks {
     /** The length in pixels at which an axis has room for all its names; 0 if it need not have. */
     static double leastLength(JsonNode figure, String id) {
         List<String> names = beside(figure, id);
-        if (names.isEmpty() || names.size() > (id.equals("x") ? MOST_BELOW : MOST) || areCounted(names)) return 0;
+        if (names.isEmpty() || names.size() > MOST || areCounted(names)) return 0;
         double slot = slot(places(figure, id), StillAxis.range(figure, id));
         if (id.equals("x")) return Theme.PIXELS / slot + (StillAxis.hasDots(figure, id) ? 2 * StillAxis.DOT : 0);
         Typesetter type = Typesetter.of(figure);
@@ -47,6 +47,16 @@ final class NameTicks {
                 .max()
                 .orElseThrow();
         return highest / slot;
+    }
+
+    /** The names that have none of these labels, unless a reader can count them. */
+    static List<String> missing(JsonNode figure, String id, List<AxisTicks.Tick> labels) {
+        List<String> names = StillAxis.names(figure, id);
+        List<Double> places = places(figure, id);
+        return IntStream.range(0, areCounted(names) ? 0 : names.size())
+                .filter(i -> labels.stream().noneMatch(tick -> tick.value() == places.get(i)))
+                .mapToObj(names::get)
+                .toList();
     }
 
     /** Names that come from the data are never formulas. */

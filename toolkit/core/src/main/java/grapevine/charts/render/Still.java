@@ -54,7 +54,8 @@ public final class Still {
     public static List<String> missingLabels(List<Panel> panels, String letter) {
         return panels.stream()
                 .map(Panel::figure)
-                .filter(figure -> StillAxis.settings(figure, letter).has("tickvals"))
+                .filter(figure -> StillAxis.settings(figure, letter).has("tickvals")
+                        || !StillAxis.names(figure, letter).isEmpty())
                 .flatMap(figure -> PageLayout.of(figure).around().axis(letter).missingLabels().stream())
                 .distinct()
                 .toList();

@@ -5,6 +5,9 @@ import grapevine.base.Records;
 import grapevine.charts.Chart;
 import grapevine.charts.Pictures;
 import grapevine.charts.Tables;
+import grapevine.charts.figure.ChartNotes;
+import grapevine.charts.latex.LatexText;
+import grapevine.charts.latex.Tabular;
 import grapevine.charts.render.Paper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -70,29 +73,33 @@ public final class FigureFolder {
     /** Writes a chart, which keeps its size unless it is wider than the line. */
     public void figure(String name, String number, Chart chart) {
         chart.save(file(name + ".pdf"));
-        latex(name, "figure", number, chart.caption(), LatexTable.SHRINK + "{\\includegraphics{" + name + ".pdf}}");
+        latex(
+                name,
+                "figure",
+                number,
+                ChartNotes.latexCaption(chart),
+                Tabular.SHRINK + "{\\includegraphics{" + name + ".pdf}}");
     }
 
     /** Writes pictures. */
     public void figure(String name, String number, String caption, Pictures pictures) {
         pictures.save(file(name + ".pdf"));
-        latex(name, "figure", number, caption, "\\includegraphics[width=\\linewidth]{" + name + ".pdf}");
+        latex(
+                name,
+                "figure",
+                number,
+                LatexText.escape(caption),
+                "\\includegraphics[width=\\linewidth]{" + name + ".pdf}");
     }
 
     /** Writes a table, which shrinks if it is wider than the line. */
     public void table(String name, String number, String caption, Table table) {
-        List<String> lines = new ArrayList<>(List.of(
-                LatexTable.SHRINK + "{\\begin{tabular}{" + "l".repeat(table.columnCount()) + "}",
-                "\\toprule",
-                row(table.columnNames()),
-                "\\midrule"));
-        for (int i = 0; i < table.rowCount(); i++) {
-            int at = i;
-            lines.add(row(
-                    table.columns().stream().map(column -> column.getString(at)).toList()));
-        }
-        lines.addAll(List.of("\\bottomrule", "\\end{tabular}}"));
-        latex(name, "table", number, caption, String.join("\n", lines));
+        latex(
+                name,
+                "table",
+                number,
+                LatexText.escape(caption),
+                Tabular.of(table, LatexText::escape).text());
     }
 
     /** Writes a scorecard as {@code scorecard.tex} and {@code scorecard.csv}. */
@@ -101,12 +108,9 @@ public final class FigureFolder {
         include("scorecard", LatexScorecard.text(card));
     }
 
-    private static String row(List<String> cells) {
-        return cells.stream().map(LatexText::escape).collect(Collectors.joining(" & ", "", " \\\\"));
-    }
-
+    /** Here the caption and the body are LaTeX. */
     private void latex(String name, String kind, String number, String caption, String body) {
-        String text = "\\caption*{" + LatexText.escape(number + (caption.isBlank() ? "" : ": " + caption)) + "}";
+        String text = "\\caption*{" + LatexText.escape(number) + (caption.isBlank() ? "" : ": " + caption) + "}";
         List<String> lines = new ArrayList<>(List.of("% needs \\usepackage{booktabs,graphicx,caption}"));
         lines.addAll(LatexText.requirements(text + body));
         lines.addAll(List.of("\\begin{" + kind + "}", "\\centering"));

@@ -1,5 +1,6 @@
 package grapevine.lab.report;
 
+import grapevine.charts.latex.LatexText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -3,15 +3,20 @@ package grapevine.lab.report;
 import grapevine.base.Quoted;
 import grapevine.base.Records;
 import grapevine.charts.figure.Quantity;
+import grapevine.charts.latex.LatexText;
+import grapevine.charts.latex.Tabular;
+import grapevine.core.ConfidenceInterval;
 import grapevine.core.measures.MetricTable;
 import grapevine.core.measures.TargetCost;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.DoubleFunction;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -19,16 +24,20 @@ import java.util.stream.Stream;
  * A metric of a sweep as a table for a paper.
  *
  * @param goal a metric, and whether its highest or lowest value is best, if the sweep defines this; else null
+ * @param heading of the column that names the settings
  * @param cells a row per setting, a column per algorithm
  * @param format the text of each number; null for three decimals
+ * @param text turns a name into LaTeX
  */
 public record LatexTable(
-        String metric, Goal goal, Map<String, Map<String, Entry>> cells, DoubleFunction<String> format) {
+        String metric,
+        Goal goal,
+        String heading,
+        Map<String, Map<String, Entry>> cells,
+        DoubleFunction<String> format,
+        UnaryOperator<String> text) {
     private static final double SMALL = 1e-3; // numbers below it are written with a power of ten
-    private static final double CHARACTER = 5, BETWEEN_COLUMNS = 12; // points
-    private static final double ALWAYS_FITS = 160; // into any column, also in capitals or a font of 12 points
     private static final double ONE_COLUMN = 275; // shrinks to the usual 230 points with a font of 8 points at least
-    static final String SHRINK = "\\resizebox{\\ifdim\\width>\\linewidth\\linewidth\\else\\width\\fi}{!}";
     private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9:._-]*");
 
     /** The scores of one algorithm in one setting, over seeds. */
@@ -36,6 +45,9 @@ public record LatexTable(
         double mean(String metric);
 
         double deviation(String metric);
+
+        /** A number for each seed, in the order of the sweep. */
+        double[] values(String metric);
 
         /** More than 1 if the cost of a target is only an upper bound, since so many rounds lay between measurements. */
         default int interval(String metric) {
@@ -66,24 +78,18 @@ public record LatexTable(
                 "latex(metric, label) needs a label of letters, digits and : . _ -, got " + Quoted.of(label)
                         + "; latex(metric, \"tab:results\")");
         List<List<String>> rows = rows();
-        double width = width(rows);
-        boolean shrinks = width > ALWAYS_FITS;
-        String table = width > ONE_COLUMN ? "table*" : "table";
-        String columns = (named() ? "l" : "") + "r".repeat(rows.get(0).size() - (named() ? 1 : 0));
+        Tabular tabular =
+                new Tabular((named() ? "l" : "") + "r".repeat(rows.get(0).size() - (named() ? 1 : 0)), rows);
+        String table = tabular.width() > ONE_COLUMN ? "table*" : "table";
         List<String> lines = new ArrayList<>(List.of(
-                "% needs \\usepackage{booktabs" + (shrinks ? ",graphicx}" : "}"),
+                tabular.packages(),
                 "\\begin{" + table + "}",
                 "\\centering",
                 "\\caption{" + caption(length, budgets, seeds)
                         + LatexText.escape(remarks)
                         + "}" + (label.isEmpty() ? "" : "\\label{" + label + "}") + "\\smallskip",
-                (shrinks ? SHRINK + "{" : "") + "\\begin{tabular}{" + columns + "}",
-                "\\toprule"));
-        for (int i = 0; i < rows.size(); i++) {
-            lines.add(String.join(" & ", rows.get(i)) + " \\\\");
-            if (i == 0) lines.add("\\midrule");
-        }
-        lines.addAll(List.of("\\bottomrule", "\\end{tabular}" + (shrinks ? "}" : ""), "\\end{" + table + "}"));
+                tabular.text(),
+                "\\end{" + table + "}"));
         lines.addAll(1, LatexText.requirements(String.join("", lines)));
         return String.join("\n", lines);
     }
@@ -95,65 +101,58 @@ public record LatexTable(
     /** The cells in LaTeX, beginning with the names of the algorithms. */
     private List<List<String>> rows() {
         List<List<String>> rows = new ArrayList<>();
-        rows.add(row("", cells.values().iterator().next().keySet(), LatexText::escape));
+        rows.add(row(heading, cells.values().iterator().next().keySet(), text));
         cells.forEach((setting, row) -> {
-            String top = top(row.values());
-            rows.add(row(setting, row.values(), cell -> bound(cell) + number(cell, top)));
+            List<Entry> bold = bold(row.values());
+            rows.add(row(setting, row.values(), cell -> bound(cell) + number(cell, bold.contains(cell))));
         });
         return rows;
     }
 
-    private <T> List<String> row(String setting, Collection<T> entries, Function<T, String> text) {
-        Stream<String> first = named() ? Stream.of(LatexText.escape(setting)) : Stream.empty();
-        return Stream.concat(first, entries.stream().map(text)).toList();
-    }
-
-    /** An estimate in points, for a font of 10 points. A command counts as one character. */
-    private static double width(List<List<String>> rows) {
-        double width = 0;
-        for (int column = 0; column < rows.get(0).size(); column++) {
-            int longest = 0;
-            for (List<String> row : rows) {
-                String printed =
-                        row.get(column).replaceAll("\\\\(math|text)bf", "").replaceAll("\\\\[a-zA-Z]+", "x");
-                longest = Math.max(longest, printed.replaceAll("[${}^]", "").length());
-            }
-            width += CHARACTER * longest + BETWEEN_COLUMNS;
-        }
-        return width;
+    private <T> List<String> row(String setting, Collection<T> entries, Function<T, String> latex) {
+        Stream<String> first = named() ? Stream.of(text.apply(setting)) : Stream.empty();
+        return Stream.concat(first, entries.stream().map(latex)).toList();
     }
 
     private String caption(String length, boolean budgets, int seeds) {
         return "Mean " + LatexText.escape(Quantity.words(metric))
                 + (TargetCost.of(metric).isPresent() ? " within " : " after ") + (budgets ? "at most " : "") + length
                 + (seeds == 1 ? ", one seed" : " $\\pm$ standard deviation over " + seeds + " seeds")
-                + (best().isEmpty() ? "." : "; the " + best() + " of each row in bold.");
+                + (best().isEmpty() || seeds == 1
+                        ? "."
+                        : ". Bold: the " + best()
+                                + " of a row and its ties by paired 95\\,\\% intervals, unless all are tied.");
     }
 
-    /**
-     * The best mean of a row as printed, so that all means that look equal to it are bold; empty if nothing is
-     * compared.
-     */
-    private String top(Collection<Entry> row) {
-        double[] means = row.stream()
-                .mapToDouble(cell -> cell.mean(metric))
-                .filter(Double::isFinite)
-                .sorted()
-                .toArray();
-        if (means.length < 2 || best().isEmpty()) return "";
-        return number(means[best().equals("highest") ? means.length - 1 : 0], Double.NaN);
+    /** The best cell of a row and those that cannot be told from it; none if that is true of all. */
+    private List<Entry> bold(Collection<Entry> row) {
+        List<Entry> ranked = row.stream()
+                .filter(cell -> Double.isFinite(cell.mean(metric)))
+                .sorted(Comparator.comparingDouble(cell -> cell.mean(metric)))
+                .toList();
+        if (ranked.isEmpty() || best().isEmpty()) return List.of();
+        Entry top = best().equals("highest") ? ranked.getLast() : ranked.getFirst();
+        List<Entry> tied = ranked.stream().filter(cell -> !differ(cell, top)).toList();
+        return tied.size() < ranked.size() ? tied : List.of();
+    }
+
+    /** Whether two means differ both in print and by more than the seeds do. */
+    private boolean differ(Entry one, Entry other) {
+        ConfidenceInterval gap = ConfidenceInterval.paired(one.values(metric), other.values(metric));
+        return (gap.low() > 0 || gap.high() < 0)
+                && !number(one.mean(metric), Double.NaN).equals(number(other.mean(metric), Double.NaN));
     }
 
     private String bound(Entry cell) {
         return cell.interval(metric) > 1 && Double.isFinite(cell.mean(metric)) ? "$\\leq$ " : "";
     }
 
-    private String number(Entry cell, String top) {
+    private String number(Entry cell, boolean bold) {
         double mean = cell.mean(metric);
         if (!Double.isFinite(mean)) return LatexText.escape(cell.text(metric));
         String number = number(mean, cell.deviation(metric));
-        if (format != null) return number(mean, Double.NaN).equals(top) ? "\\textbf{" + number + "}" : number;
-        return "$" + (number(mean, Double.NaN).equals(top) ? "\\mathbf{" + number + "}" : number) + "$";
+        if (format != null) return bold ? "\\textbf{" + number + "}" : number;
+        return "$" + (bold ? "\\mathbf{" + number + "}" : number) + "$";
     }
 
     /** A number in the user's format, as text with a real minus sign. */

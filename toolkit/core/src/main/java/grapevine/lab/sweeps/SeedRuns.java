@@ -139,6 +139,7 @@ public final class SeedRuns implements LatexTable.Entry, SeedAverages {
     }
 
     /** The last value for each seed; all NaN if one has none. */
+    @Override
     public double[] values(String metric) {
         double[] scores = scores(metric);
         return scores.length > 0

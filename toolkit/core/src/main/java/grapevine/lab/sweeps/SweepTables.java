@@ -1,6 +1,7 @@
 package grapevine.lab.sweeps;
 
 import grapevine.base.Records;
+import grapevine.charts.Style;
 import grapevine.charts.tidy.Factor;
 import grapevine.charts.tidy.Level;
 import grapevine.core.text.ColumnNames;
@@ -64,11 +65,20 @@ public record SweepTables(Pivot pivot) {
     }
 
     /** The table of a metric for a paper; null stands for no goal, and for the usual format. */
-    public LatexTable latex(String metric, Goal goal, DoubleFunction<String> format) {
+    public LatexTable latex(String metric, Goal goal, DoubleFunction<String> format, Style style) {
         Map<String, Map<String, LatexTable.Entry>> entries = new LinkedHashMap<>();
         pivot.table().forEach((name, row) -> entries.put(name, new LinkedHashMap<>(row)));
+        String heading = pivot.named().stream()
+                .map(Factor::name)
+                .filter(name -> !name.equals(Factor.SETTING))
+                .collect(Collectors.joining(", "));
         return new LatexTable(
-                metric, goal, entries, format == null && SeedRuns.isCount(metric) ? SeedRuns.COUNT : format);
+                metric,
+                goal,
+                heading,
+                entries,
+                format == null && SeedRuns.isCount(metric) ? SeedRuns.COUNT : format,
+                style::latex);
     }
 
     /** The numbers of a paper, with those measured here below them. */

@@ -4,6 +4,7 @@ import grapevine.base.Notice;
 import grapevine.base.Quoted;
 import grapevine.base.Records;
 import grapevine.charts.Chart;
+import grapevine.charts.Style;
 import grapevine.charts.SweepPlot;
 import grapevine.charts.figure.Quantity;
 import grapevine.charts.tidy.Factor;
@@ -263,11 +264,12 @@ public final class SweepView {
         return means;
     }
 
-    public String latexTable(String metric, String label, DoubleFunction<String> format) {
+    public String latexTable(String metric, String label, DoubleFunction<String> format, Style style) {
         Arguments.required("latex", label);
+        Arguments.required("latex", style);
         requireMeasured(metric);
 
-        return tables().latex(metric, plan.described().goal(), format)
+        return tables().latex(metric, plan.described().goal(), format, style)
                 .text(plan.length(), plan.described().budgets() != null, plan.seeds().length, label, remarks(metric));
     }
 

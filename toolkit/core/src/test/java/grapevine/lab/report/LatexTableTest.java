@@ -10,10 +10,13 @@ import ai.djl.ndarray.NDManager;
 import grapevine.Experiment;
 import grapevine.Results;
 import grapevine.Sweep;
+import grapevine.charts.Style;
+import grapevine.charts.latex.LatexText;
 import grapevine.core.Batch;
 import grapevine.core.Layout;
 import grapevine.core.Task;
 import grapevine.tasks.Agreement;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
@@ -81,7 +84,7 @@ class LatexTableTest {
                 % needs \\usepackage{booktabs,graphicx}
                 \\begin{table}
                 \\centering
-                \\caption{Mean accuracy after 1 round $\\pm$ standard deviation over 2 seeds; the highest of each row in bold.}\\smallskip
+                \\caption{Mean accuracy after 1 round $\\pm$ standard deviation over 2 seeds. Bold: the highest of a row and its ties by paired 95\\,\\% intervals, unless all are tied.}\\smallskip
                 \\resizebox{\\ifdim\\width>\\linewidth\\linewidth\\else\\width\\fi}{!}{\\begin{tabular}{lrrr}
                 \\toprule
                  & a & b & c \\\\
@@ -125,22 +128,80 @@ class LatexTableTest {
 
     @Test
     void theLowestLossIsTheBest() {
-        Results results = sweep("pointLoss", 2e-8, 3, -1).seeds(0).run(0);
-        assertEquals("$(2.000) \\cdot 10^{-8}$ & $3.000$ & $\\mathbf{-1.000}$ \\\\", row(results, "pointLoss"));
-        assertTrue(results.latex("pointLoss").contains("Mean point loss after 0 rounds, one seed; the lowest of"));
+        Results results = sweep("pointLoss", 2e-8, 3, -1).seeds(0, 1).run(0);
+        assertEquals(
+                "$(2.000 \\pm 0.000) \\cdot 10^{-8}$ & $3.000 \\pm 0.000$ & $\\mathbf{-1.000 \\pm 0.000}$ \\\\",
+                row(results, "pointLoss"));
+        assertTrue(results.latex("pointLoss").contains("Bold: the lowest of"));
     }
 
     @Test
     void whatIsBestOfAMetricOfYourOwnIsAskedOfTheSweep() {
-        Sweep sweep = sweep("fun", 1, 2, Double.NaN).seeds(0);
-        assertEquals("$1.000$ & $2.000$ & NaN \\\\", row(sweep.run(0), "fun"));
+        Sweep sweep = sweep("fun", 1, 2, Double.NaN).seeds(0, 1);
+        assertEquals("$1.000 \\pm 0.000$ & $2.000 \\pm 0.000$ & NaN \\\\", row(sweep.run(0), "fun"));
         assertEquals(
-                "$1.000$ & $\\mathbf{2.000}$ & NaN \\\\",
+                "$1.000 \\pm 0.000$ & $\\mathbf{2.000 \\pm 0.000}$ & NaN \\\\",
                 row(sweep.highest("fun").run(0), "fun"));
         assertEquals(
-                "$\\mathbf{1.000}$ & $2.000$ & NaN \\\\",
+                "$\\mathbf{1.000 \\pm 0.000}$ & $2.000 \\pm 0.000$ & NaN \\\\",
                 row(sweep.lowest("fun").run(0), "fun"));
-        assertFalse(sweep.run(0).latex("fun").contains("bold"));
+        assertFalse(sweep.run(0).latex("fun").contains("Bold"));
+    }
+
+    /** Scores whose differences are known by hand. */
+    @SuppressWarnings("ArrayRecordComponent") // nothing compares them
+    private record Seeds(double... scores) implements LatexTable.Entry {
+        @Override
+        public double mean(String metric) {
+            return DoubleStream.of(scores).average().orElseThrow();
+        }
+
+        @Override
+        public double deviation(String metric) {
+            return Double.NaN;
+        }
+
+        @Override
+        public double[] values(String metric) {
+            return scores.clone();
+        }
+
+        @Override
+        public String text(String metric) {
+            return "";
+        }
+    }
+
+    private static String row(Seeds... cells) {
+        Map<String, LatexTable.Entry> row = new LinkedHashMap<>();
+        for (Seeds cell : cells) row.put("m" + row.size(), cell);
+        return new LatexTable("accuracy", null, "", Map.of("", row), null, LatexText::escape)
+                .text("1 round", false, cells[0].scores().length, "", "")
+                .lines()
+                .toList()
+                .get(8);
+    }
+
+    @Test
+    void boldMarksOnlyWhatTheSeedsTellApart() {
+        // With three seeds, the interval is the mean gap ± 4.303 s / √3: 0.02 ± 0.075 for noisy, 0.02 ± 0.0025 for
+        // behind.
+        Seeds best = new Seeds(0.70, 0.80, 0.90), noisy = new Seeds(0.71, 0.78, 0.85);
+        Seeds behind = new Seeds(0.681, 0.78, 0.879);
+        assertEquals("$0.800$ & $0.780$ \\\\", row(best, noisy));
+        assertEquals("$\\mathbf{0.800}$ & $0.780$ \\\\", row(best, behind));
+        assertEquals("$\\mathbf{0.800}$ & $\\mathbf{0.780}$ & $0.780$ \\\\", row(best, noisy, behind));
+        assertEquals("$0.900$ & $0.100$ \\\\", row(new Seeds(0.9), new Seeds(0.1)));
+    }
+
+    @Test
+    void aFactorNamesItsColumnWithTheFormulasOfAStyle() {
+        String table = sweep("accuracy", 1, 2, 3)
+                .vary("$\\alpha$", (e, alpha) -> e.evaluateEvery(alpha), 1, 2)
+                .seeds(0)
+                .run(0)
+                .latex("accuracy", "", Style.SERIF.math(true));
+        assertTrue(table.contains("\n$\\alpha$ & a & b & c"), table);
     }
 
     @Test

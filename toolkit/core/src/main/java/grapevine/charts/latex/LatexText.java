@@ -1,5 +1,8 @@
-package grapevine.lab.report;
+package grapevine.charts.latex;
 
+import grapevine.charts.internal.text.Formula;
+import grapevine.charts.internal.text.Typeface;
+import grapevine.charts.internal.text.Typesetter;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Writes plain text as LaTeX that prints it as typed, with pdfLaTeX and no packages where that is possible. */
-final class LatexText {
+public final class LatexText {
     /** Each word is a character followed by its form in math mode. */
     private static final Map<Integer, String> MATH = symbols(
             """
@@ -31,6 +34,8 @@ final class LatexText {
             """);
 
     private static final Pattern LIGATURE = Pattern.compile("([-',])(?=\\1)"); // two hyphens would be a dash
+    private static final Pattern NEEDS_AMS = Pattern.compile(
+            "\\\\(text|mathbb|mathfrak|boldsymbol|operatorname|[dt]frac|binom|[lr][vV]ert)(?![a-zA-Z])");
     private static final Pattern NEEDS_T1 = Pattern.compile("[«»ÐÞðþĄąĐđĘęĮįŊŋŲų‚„‹›]");
     private static final Pattern NEEDS_UNICODE =
             Pattern.compile("[^\\x00-\\x{17f}ȘșȚț‐‑–—‘’“”‚„‹›†‡•…‰€™]|[ĦħĸĿŀŉŦŧſ]");
@@ -44,13 +49,27 @@ final class LatexText {
     }
 
     /** The text on one line. Characters that have no command stay; {@link #requirements} names them. */
-    static String escape(String text) {
+    public static String escape(String text) {
         String escaped = Normalizer.normalize(text, Normalizer.Form.NFC)
                 .replaceAll("[\\p{Z}\\p{Cc}]+", " ")
                 .codePoints()
                 .mapToObj(LatexText::command)
                 .collect(Collectors.joining());
         return LIGATURE.matcher(escaped).replaceAll("$1{}");
+    }
+
+    /** The same, but TeX between dollar signs stays a formula. What a chart refuses as a formula is refused. */
+    public static String withFormulas(String text) {
+        Typesetter type = new Typesetter(Typeface.SANS, true);
+        StringBuilder latex = new StringBuilder(), plain = new StringBuilder();
+        for (String atom : type.atoms(text)) {
+            if (type.isFormula(atom)) {
+                var _ = Formula.of(type.content(atom));
+                latex.append(escape(plain.toString())).append(atom);
+                plain.setLength(0);
+            } else plain.append(type.content(atom));
+        }
+        return latex + escape(plain.toString());
     }
 
     private static String command(int character) {
@@ -67,12 +86,13 @@ final class LatexText {
     }
 
     /** Comment lines that say what a document needs for the characters in this LaTeX. */
-    static List<String> requirements(String latex) {
+    public static List<String> requirements(String latex) {
         List<String> comments = new ArrayList<>();
         String unicode = find(NEEDS_UNICODE, latex), t1 = find(NEEDS_T1, latex);
         if (!unicode.isEmpty())
             comments.add("% needs XeLaTeX or LuaLaTeX, \\usepackage{fontspec} and a font that has " + unicode);
         else if (!t1.isEmpty()) comments.add("% needs \\usepackage[T1]{fontenc} for " + t1);
+        if (NEEDS_AMS.matcher(latex).find()) comments.add("% needs \\usepackage{amsmath,amssymb}");
         return comments;
     }
 

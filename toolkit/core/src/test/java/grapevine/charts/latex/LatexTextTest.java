@@ -1,4 +1,4 @@
-package grapevine.lab.report;
+package grapevine.charts.latex;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

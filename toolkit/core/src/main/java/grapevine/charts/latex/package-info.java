@@ -1,0 +1,2 @@
+/** Writes texts and tables as LaTeX. */
+package grapevine.charts.latex;
