@@ -67,7 +67,7 @@ final class Against {
             ObjectNode trace = grows
                     ? plot.curve(name, FigureBuilder.BOTH, dots, look, 2, 5)
                     : plot.curve(name, FigureBuilder.DOTS, dots, faded, 0, 7);
-            trace.put("cliponaxis", false).put("hovertemplate", "round %{customdata}: %{y} at %{x}<extra></extra>");
+            trace.put("cliponaxis", false).put("hovertemplate", "round %{customdata}: %{y} at %{x}");
             ArrayNode rounds = trace.putArray("customdata");
             measured.forEach(row -> rounds.add(row.round()));
         });

@@ -73,9 +73,8 @@ public enum Band {
                 Arrays.stream(numbers).min().getAsDouble(),
                 Arrays.stream(numbers).max().getAsDouble()
             };
-        double squares =
-                Arrays.stream(numbers).map(x -> (x - mean) * (x - mean)).sum();
-        double half = Math.sqrt(squares / (numbers.length - 1) / (this == ERROR ? numbers.length : 1));
+        double distance = Arrays.stream(numbers).map(x -> x - mean).reduce(0, Math::hypot); // squares could overflow
+        double half = distance / Math.sqrt((numbers.length - 1.0) * (this == ERROR ? numbers.length : 1));
         return new double[] {mean - half, mean + half};
     }
 

@@ -103,7 +103,7 @@ public final class HeatMap {
         DoubleFunction<String> text = fine || counts ? Quantity::number : format(all);
         for (double[] row : cells) HeatCells.cells(plot, row, k -> row[k], written ? text : null);
         ObjectNode map = (ObjectNode) plot.figure.at("/data/0");
-        map.put("zmin", scale.low()).put("zmax", scale.high()).put("hoverinfo", "x+y+z");
+        map.put("zmin", scale.low()).put("zmax", scale.high());
         CellShades.paint(plot.figure, Theme.DEEP_SHADES);
         return plot;
     }
@@ -225,6 +225,7 @@ public final class HeatMap {
     /** With three significant digits; NaN if it is not finite. */
     private static double brief(double number) {
         if (!Double.isFinite(number)) return Double.NaN;
-        return BigDecimal.valueOf(number).round(new MathContext(3)).doubleValue();
+        double rounded = BigDecimal.valueOf(number).round(new MathContext(3)).doubleValue();
+        return Double.isFinite(rounded) ? rounded : number;
     }
 }

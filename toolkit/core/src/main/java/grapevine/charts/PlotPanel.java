@@ -3,6 +3,7 @@ package grapevine.charts;
 import grapevine.charts.figure.Crosses;
 import grapevine.charts.figure.Css;
 import grapevine.charts.figure.FigureBuilder;
+import grapevine.charts.figure.HoverText;
 import grapevine.charts.figure.LogGaps;
 import grapevine.charts.figure.Look;
 import grapevine.charts.figure.Range;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Draws the series of one panel as lines, dots, bars or boxes, whether they come from a sweep, a table or arrays. */
 final class PlotPanel {
@@ -32,6 +34,8 @@ final class PlotPanel {
     private static final double ROW = 0.09; // of the vertical axis, for a row of crosses
     private static final int MOST_WITH_EDGES = 60; // bins; edges would cover narrower ones
     private static final int MANY_DOTS = 100; // which are drawn small
+
+    private static final int MOST_TEXTS = 2000; // for the pointer; more marks at plain numbers show their coordinates
 
     private record Part(Series series, PlotKind kind, Band band) {}
 
@@ -55,6 +59,11 @@ final class PlotPanel {
         boolean each = band == Band.LINES && (kind == PlotKind.DOTS || kind == PlotKind.BOXES);
         if (!series.points().isEmpty())
             parts.add(new Part(series, kind, band.filled() || each || kind == PlotKind.LINES ? band : Band.RANGE));
+    }
+
+    /** Adds a series without points, which keeps its place in the legend. */
+    void addToLegend(Series series, PlotKind kind) {
+        parts.add(new Part(series, kind, Band.RANGE));
     }
 
     /** Draws the series and both axes. */
@@ -153,6 +162,17 @@ final class PlotPanel {
 
     private void draw(int index) {
         Part part = parts.get(index);
+        if (part.series.points().isEmpty()) {
+            ObjectNode entry = plot.curve(
+                    part.series.name(),
+                    part.kind == PlotKind.DOTS ? FigureBuilder.DOTS : FigureBuilder.BOTH,
+                    List.of(FigureBuilder.gap()),
+                    part.series.look(),
+                    2.2,
+                    6);
+            entry.put("legendgroup", part.series.name());
+            return;
+        }
         List<Integer> group = neighbours(index);
         double rank = group.indexOf(index) - (group.size() - 1) / 2.0, room = WIDE * spacing / group.size();
         double step = part.kind.isWide() ? room : along.hasNames() ? Math.min(APART, ROOM / group.size()) : 0;
@@ -161,17 +181,20 @@ final class PlotPanel {
         switch (part.kind) {
             case LINES -> {
                 series.surroundings(plot, part.band, height);
-                series.means(
-                        plot,
-                        FigureBuilder.mode(series.points().size()),
-                        2.2,
-                        series.points().size() == 1 ? 9 : 6);
+                int size = series.points().size();
+                describe(series.means(plot, FigureBuilder.mode(size), 2.2, size == 1 ? 9 : 6), part);
             }
             case BOXES -> {
                 double wide = Math.min(0.5 * spacing, 0.8 * room);
-                Boxes.draw(plot, series, wide, part.band != Band.LINES);
+                Boxes.draw(
+                        plot,
+                        series,
+                        wide,
+                        part.band != Band.LINES,
+                        k -> place(part, part.series.points().get(k)),
+                        this::value);
                 if (part.band == Band.LINES)
-                    LogGaps.declareNotPositive(series.each(plot, wide / 2), 0); // the boxes have counted them
+                    LogGaps.declareNotPositive(each(series, part, wide / 2), 0); // the boxes have counted them
             }
             case DOTS, JOINED_DOTS -> dots(series, part);
             default -> bars(series, part, part.kind.hasBins() ? spacing : room);
@@ -186,7 +209,7 @@ final class PlotPanel {
     }
 
     private void dots(Series series, Part part) {
-        if (part.band == Band.LINES) series.each(plot, along.hasNames() ? APART / 2 : 0);
+        if (part.band == Band.LINES) each(series, part, along.hasNames() ? APART / 2 : 0);
         else series.bars(plot, part.band, height, series.look().color());
         List<double[]> across = new ArrayList<>();
         for (Series.Point point : series.points())
@@ -202,6 +225,7 @@ final class PlotPanel {
                 many = series.points().size() > MANY_DOTS;
         ObjectNode dots =
                 series.means(plot, joined ? FigureBuilder.BOTH : FigureBuilder.DOTS, 2, many ? 4 : joined ? 7 : 9);
+        describe(dots, part);
         if (many)
             dots.withObject("/marker").put("color", Css.faded(series.look().color(), 0.6));
     }
@@ -209,6 +233,7 @@ final class PlotPanel {
     private void bars(Series series, Part part, double wide) {
         ObjectNode bars = plot.points(series.name(), "", series.means()).put("type", "bar");
         bars.remove("mode");
+        describe(bars, part);
         double[] bin = series.points().get(0).across();
         bars.put("width", part.kind.hasBins() ? bin[1] - bin[0] : wide).put("legendgroup", series.name());
         bars.putObject("marker").put("color", series.look().color()).put("opacity", part.kind.hasBins() ? 0.6 : 0.85);
@@ -218,6 +243,44 @@ final class PlotPanel {
             series.points().forEach(point -> bars.withArray("/base").add(stack(point)));
         else if (series.points().stream().anyMatch(point -> point.hasInterval(part.band)))
             series.bars(plot, part.band, height, "#000000").remove("legendgroup");
+    }
+
+    private ObjectNode each(Series series, Part part, double wide) {
+        ObjectNode dots = series.each(plot, wide);
+        HoverText.write(
+                dots,
+                part.series.points().stream()
+                        .flatMap(point -> Arrays.stream(point.numbers())
+                                .mapToObj(number -> new HoverText(place(part, point), value(number))))
+                        .toList());
+        return dots;
+    }
+
+    /** Lets the pointer show the place, the value, the interval and the label of each point. */
+    private void describe(ObjectNode trace, Part part) {
+        boolean plain = Stream.of(along, values)
+                .allMatch(axis -> !axis.hasNames() && axis.time().isEmpty());
+        if (plain && part.series.points().size() > MOST_TEXTS) return;
+        List<HoverText> texts = new ArrayList<>();
+        for (Series.Point point : part.series.points()) {
+            double[] ends = point.around(part.band);
+            String interval = ends[0] < ends[1] && part.kind != PlotKind.STACKED_BARS
+                    ? " (" + value(ends[0]) + " to " + value(ends[1]) + ")"
+                    : "";
+            String label = point.label().isEmpty() ? "" : "\n" + point.label();
+            texts.add(new HoverText(place(part, point), value(point.mean()) + interval + label));
+        }
+        HoverText.write(trace, texts);
+    }
+
+    private String place(Part part, Series.Point point) {
+        return part.kind.hasBins()
+                ? along.text(point.across()[0], width) + " to " + along.text(point.across()[1], width)
+                : along.text(point.x(), width);
+    }
+
+    private String value(double number) {
+        return values.text(number, height);
     }
 
     /** Dots that stand close above each other share a label. */
@@ -260,7 +323,7 @@ final class PlotPanel {
                     .put("showlegend", false)
                     .put("legendgroup", part.series.name())
                     .put("cliponaxis", false)
-                    .put("hovertemplate", "%{x}: " + why + "<extra></extra>");
+                    .put("hovertemplate", "%{x}: " + why + "<extra>%{fullData.legendgroup}</extra>");
             row++;
         }
         if (row == 0) return;

@@ -1,11 +1,13 @@
 package grapevine.charts;
 
 import grapevine.charts.figure.FigureBuilder;
+import grapevine.charts.figure.HoverText;
 import grapevine.charts.figure.Look;
 import grapevine.charts.figure.MissingSeeds;
 import grapevine.charts.figure.NamedCurve;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.figure.Words;
+import grapevine.charts.json.JsonNode;
 import grapevine.charts.json.ObjectNode;
 import grapevine.charts.tidy.PlotKind;
 import grapevine.core.History;
@@ -51,7 +53,11 @@ public final class Ranks {
                     .put("xshift", GAP);
         }
         panel.draw();
-        plot.figure.path("data").forEach(line -> ((ObjectNode) line).put("hoverinfo", "skip"));
+        for (JsonNode line : plot.figure.path("data")) {
+            String name = line.path("name").asText();
+            HoverText.write(
+                    (ObjectNode) line, List.of(rank(paper, left.indexOf(name)), rank("here", right.indexOf(name))));
+        }
         plot.axis("x").putArray("range").add(-0.08).add(1 + NAMES);
         plot.axis("y").putArray("range").add(-0.5).add(left.size() - 0.5);
         plot.layout.put("showlegend", false).withObject("/meta").put(NamedCurve.LABELLED, true);
@@ -59,6 +65,10 @@ public final class Ranks {
         runs.forEach((name, run) ->
                 MissingSeeds.note(plot.layout, name, run.subject().missingSeeds()));
         return Chart.of(plot.figure);
+    }
+
+    private static HoverText rank(String ranking, int index) {
+        return new HoverText(ranking, "rank " + (index + 1));
     }
 
     private static int height(String name, List<String> order) {

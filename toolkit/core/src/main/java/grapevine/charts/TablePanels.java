@@ -4,12 +4,14 @@ import static grapevine.base.Records.require;
 
 import grapevine.charts.figure.Bins;
 import grapevine.charts.figure.FigureBuilder;
+import grapevine.charts.figure.HoverText;
 import grapevine.charts.figure.LogBins;
 import grapevine.charts.figure.Look;
 import grapevine.charts.figure.MissingSeeds;
 import grapevine.charts.figure.Quantity;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.figure.Thinned;
+import grapevine.charts.figure.TimeScale;
 import grapevine.charts.figure.Words;
 import grapevine.charts.json.JsonNode;
 import grapevine.charts.json.ObjectNode;
@@ -20,6 +22,7 @@ import grapevine.charts.tidy.PlotKind;
 import grapevine.charts.tidy.PlotMapping;
 import grapevine.charts.tidy.PlotOptions;
 import grapevine.charts.tidy.PlotRoles;
+import grapevine.charts.tidy.Repetitions;
 import grapevine.charts.tidy.RowGroup;
 import grapevine.charts.tidy.TableMapping;
 import java.util.ArrayList;
@@ -33,8 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Draws the panels of a plot of tables and arrays. */
@@ -44,17 +45,13 @@ final class TablePanels {
     private static final int MOST_NAMED = 3; // columns in which the rows of a mean differ
     private static final int MOST_POINTS = 20_000; // of a line; a longer one is drawn by its outline
 
-    /** The columns over which a mean is usual. Any other is named in the picture, also at a paper's size. */
-    private static final Predicate<String> REPETITION = Pattern.compile(
-                    "(?i)(seed|client|trial|rep|repeat|repetition|fold)s?")
-            .asMatchPredicate();
-
     private final TableMapping mapping;
     private final PlotOptions options;
     private final Optional<Band> band;
     private final Map<String, Look> looks;
     private final Optional<Bins> bins;
     private final Optional<LogBins> logBins;
+    private final PlotAxis along;
 
     TablePanels(PlotOptions options, PlotRoles roles, Optional<Band> band) {
         this.options = options;
@@ -71,6 +68,8 @@ final class TablePanels {
         require(
                 binned.length > 0 || options.bins() == 0,
                 "bins(count) needs a histogram, got none; histogram() draws one");
+        along = along(binned);
+        Arrays.setAll(binned, k -> binned[k] / along.unit().size());
         bins = binned.length == 0
                 ? Optional.empty()
                 : Optional.of(options.bins() > 0 ? Bins.exactly(binned, options.bins()) : Bins.round(binned, 0));
@@ -124,13 +123,20 @@ final class TablePanels {
 
     private FigureBuilder panel(List<RowGroup> groups) {
         FigureBuilder plot = new FigureBuilder(title(groups), Theme.WIDTH, height(groups));
-        PlotPanel panel = new PlotPanel(plot, along(), values(groups), mapping.sideways);
+        PlotAxis values = values(groups);
+        PlotPanel panel = new PlotPanel(plot, along, values, mapping.sideways);
         Map<String, IntSummaryStatistics> sizes = new LinkedHashMap<>(); // of the points, by what is shown of them
-        Set<String> limits = new LinkedHashSet<>(), pooled = new LinkedHashSet<>();
+        Set<String> limits = new LinkedHashSet<>(), pooled = new LinkedHashSet<>(), lost = new LinkedHashSet<>();
         int dots = 0, bars = 0, labels = 0;
         boolean mixed = false; // whether a mean may be over a factor that was forgotten
         for (RowGroup group : groups) {
-            List<Series.Point> points = group.kind().hasBins() ? counts(group) : points(group);
+            List<int[]> aligned = group.aligned(), rows = aligned.isEmpty() ? rows(group) : aligned;
+            List<Series.Point> points = group.kind().hasBins()
+                    ? counts(group)
+                    : points(group, rows, values.unit().size());
+            if (!aligned.isEmpty() && aligned.size() * aligned.getFirst().length < group.values().length)
+                limits.add("repetitions that are longer than the shortest skip to their last row");
+            if (group.values().length == 0) lost.add(group.entry());
             if (band.equals(Optional.of(Band.LINES))
                     && (group.kind() == PlotKind.DOTS || group.kind() == PlotKind.BOXES)) dots += group.size();
             else if (group.kind() == PlotKind.DOTS) dots += points.size();
@@ -148,14 +154,16 @@ final class TablePanels {
                 IntSummaryStatistics all =
                         sizes.computeIfAbsent(group.kind().summary(around.over()), words -> new IntSummaryStatistics());
                 points.forEach(point -> all.accept(point.numbers().length));
-                pooled.addAll(group.pooledFactors(row -> mapping.place(group, row)));
-                mixed |= group.kind() != PlotKind.BOXES && !pooled.stream().allMatch(REPETITION);
+                pooled.addAll(group.pooledFactors(rows));
+                mixed |= group.kind() != PlotKind.BOXES && !pooled.stream().allMatch(Repetitions::isColumn);
             }
             if (points.size() > MOST_POINTS && group.kind() == PlotKind.LINES) {
                 limits.add("long lines keep only the extremes of each stretch");
                 points = Thinned.outline(points, MOST_POINTS / 2, Series.Point::mean);
             }
-            panel.add(new Series(group.entry(), looks.get(group.entry()), points), group.kind(), around);
+            Series series = new Series(group.entry(), looks.get(group.entry()), points);
+            if (points.isEmpty() && !group.entry().isEmpty()) panel.addToLegend(series, group.kind());
+            else panel.add(series, group.kind(), around);
         }
         panel.draw();
         logBins.ifPresent(other -> {
@@ -164,7 +172,7 @@ final class TablePanels {
                     .iterator();
             for (RowGroup group : groups)
                 if (group.kind().hasBins() && group.values().length > 0)
-                    other.declare((ObjectNode) drawn.next(), group.values(), group.kind() == PlotKind.DENSITY);
+                    other.declare((ObjectNode) drawn.next(), binned(group), group.kind() == PlotKind.DENSITY);
         });
         sizes.forEach((words, all) -> Words.addToSubtitle(plot.layout, words + rows(all, pooled)));
         mixed |= groups.stream()
@@ -174,6 +182,8 @@ final class TablePanels {
         limits.add(missing(groups));
         limits.remove("");
         MissingSeeds.note(plot.layout, MissingSeeds.ALL, String.join("; ", limits));
+        lost.remove("");
+        lost.forEach(entry -> MissingSeeds.note(plot.layout, entry, "no finite value"));
         plot.layout.put("showlegend", mapping.hasLegend());
         if (mapping.hasLegend())
             Words.curves(plot.figure).stream()
@@ -196,10 +206,13 @@ final class TablePanels {
     }
 
     /** An array's axis is logarithmic only if the user says so. */
-    private PlotAxis along() {
+    private PlotAxis along(double[] binned) {
         if (!mapping.names.isEmpty()) return PlotAxis.names(mapping.alongTitle(), mapping.names);
-        boolean log = mapping.factor && mapping.fromTable() && PlotAxis.spread(mapping.places, true);
-        return PlotAxis.scale(mapping.alongTitle(), log && bins.isEmpty(), mapping.factor && bins.isEmpty());
+        if (binned.length > 0) return PlotAxis.column(mapping.alongTitle(), binned, false, false, mapping.time());
+        boolean log = mapping.fromTable()
+                && mapping.places.length <= DataColumn.FEW
+                && PlotAxis.growByFactors(mapping.places);
+        return PlotAxis.column(mapping.alongTitle(), mapping.places, log, mapping.factor || log, mapping.time());
     }
 
     /** A metric that usually spreads over decades gets the same axis as in the chart of a run, if it does so here. */
@@ -208,11 +221,17 @@ final class TablePanels {
                         .allMatch(group -> !group.kind().hasBars()
                                 && Quantity.spreads(group.layer().y().name()))
                 && PlotAxis.spread(mapping.values(groups), true);
-        return PlotAxis.scale(mapping.valueTitle(groups), log, false);
+        List<RowGroup> unbinned =
+                groups.stream().filter(group -> !group.kind().hasBins()).toList();
+        Optional<TimeScale> time = unbinned.stream()
+                .flatMap(group -> group.layer().y().time().stream())
+                .findFirst();
+        return PlotAxis.column(mapping.valueTitle(groups), mapping.values(unbinned), log, false, time);
     }
 
-    /** A point for each row, or for the rows that share a place. */
-    private List<Series.Point> points(RowGroup group) {
+    /** The rows of each point: a single one, or those that share a place. */
+    private List<int[]> rows(RowGroup group) {
+        if (group.kind().hasBins()) return List.of();
         Layer layer = group.layer();
         boolean pooled = group.kind().isWide()
                 || !mapping.names.isEmpty()
@@ -221,15 +240,21 @@ final class TablePanels {
                 || (layer.source() == Layer.Source.TABLE && group.kind() != PlotKind.DOTS);
         if (mapping.shade.isPresent()) pooled = false;
         boolean gaps = !pooled && group.kind() == PlotKind.LINES;
+        return group.split(row -> mapping.place(group, row), pooled, gaps);
+    }
+
+    /** @param unit that of the axis of the values */
+    private List<Series.Point> points(RowGroup group, List<int[]> split, double unit) {
+        Layer layer = group.layer();
         List<Series.Point> points = new ArrayList<>();
-        for (int[] rows : group.split(row -> mapping.place(group, row), pooled, gaps)) {
+        for (int[] rows : split) {
             Series.Point point = new Series.Point(
-                    mapping.place(group, rows[0]),
+                    meanPlace(group, rows),
                     layer.y().isCount()
                             ? new double[] {rows.length}
                             : Arrays.stream(rows)
                                     .mapToDouble(
-                                            row -> group.has(row) ? layer.y().get(row) : Double.NaN)
+                                            row -> group.has(row) ? layer.y().get(row) / unit : Double.NaN)
                                     .toArray());
             if (!layer.interval().isEmpty()) {
                 require(
@@ -237,22 +262,36 @@ final class TablePanels {
                         "interval(...) needs one row for each x, got " + rows.length
                                 + "; colour(columns) tells rows apart, and band(band) computes an interval over them");
                 point = point.between(
-                        layer.interval().get(0).get(rows[0]),
-                        layer.interval().get(1).get(rows[0]));
+                        layer.interval().get(0).get(rows[0]) / unit,
+                        layer.interval().get(1).get(rows[0]) / unit);
             }
             points.add(mapping.roles.labels().isEmpty() ? point : point.labelled(mapping.label(layer, rows)));
         }
         return points;
     }
 
+    /** A place that all rows share stays exact. */
+    private double meanPlace(RowGroup group, int[] rows) {
+        double[] places = Arrays.stream(rows)
+                .mapToDouble(row -> mapping.place(group, row) / along.unit().size())
+                .toArray();
+        return places[0] + Arrays.stream(places).map(at -> at - places[0]).sum() / places.length;
+    }
+
     /** A point for each bin. */
     private List<Series.Point> counts(RowGroup group) {
         Bins all = bins.orElseThrow();
-        double[] values = group.values(), counts = all.count(values);
+        double[] values = binned(group), counts = all.count(values);
         double unit = group.kind() == PlotKind.DENSITY ? values.length * all.size() : 1;
         return IntStream.range(0, values.length == 0 ? 0 : counts.length)
                 .mapToObj(bin -> new Series.Point(0, counts[bin] / unit).across(all.edge(bin), all.edge(bin + 1)))
                 .toList();
+    }
+
+    private double[] binned(RowGroup group) {
+        return Arrays.stream(group.values())
+                .map(value -> value / along.unit().size())
+                .toArray();
     }
 
     /** The rows behind each point, such as "6 rows, which differ in alpha and seed". */
@@ -282,8 +321,9 @@ final class TablePanels {
     /** Shades the dots of the first layer by a column of numbers, on one scale for all panels. */
     private void shade(FigureBuilder plot, List<RowGroup> groups, DataColumn column) {
         if (mapping.values(groups).length == 0) return;
-        ObjectNode marker =
-                Words.curves(plot.figure).get(0).withObject("/marker").put("showscale", true);
+        JsonNode dots = Words.curves(plot.figure).get(0);
+        if (dots.has("hovertemplate")) HoverText.addLine(dots, Quantity.column(column.name()), "marker.color");
+        ObjectNode marker = dots.withObject("/marker").put("showscale", true);
         Arrays.stream(groups.get(0).rows())
                 .filter(groups.get(0)::has)
                 .mapToDouble(column::get)
@@ -316,11 +356,13 @@ final class TablePanels {
                 .filter(Double::isFinite)
                 .count();
         if (filled < own.values().length && !shade.isCount()) {
-            List<String> pooled =
-                    own.pooledFactors(row -> Arrays.binarySearch(rows, down.get(row) + 0.0) * (double) columns.length
-                            + Arrays.binarySearch(columns, across.get(row) + 0.0));
+            List<String> pooled = own.pooledFactors(own.split(
+                    row -> Arrays.binarySearch(rows, down.get(row) + 0.0) * (double) columns.length
+                            + Arrays.binarySearch(columns, across.get(row) + 0.0),
+                    true,
+                    false));
             Words.subtitle(plot.layout, "mean over the rows of each cell" + differences(pooled));
-            if (!pooled.stream().allMatch(REPETITION)) Words.keep(plot.layout, "subtitle");
+            if (!pooled.stream().allMatch(Repetitions::isColumn)) Words.keep(plot.layout, "subtitle");
         }
         MissingSeeds.note(plot.layout, MissingSeeds.ALL, missing(groups));
         return plot;

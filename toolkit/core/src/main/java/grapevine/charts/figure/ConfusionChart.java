@@ -43,8 +43,8 @@ public final class ConfusionChart {
         }
         ObjectNode cells = (ObjectNode) plot.figure.at("/data/0");
         AxisNames.declare(cells, "xy");
-        cells.put("zmin", 0).put("zmax", 1).remove("hoverinfo");
-        cells.put("hovertemplate", "%{z:.1%} of %{y} predicted as %{x}<extra></extra>");
+        cells.put("zmin", 0).put("zmax", 1);
+        cells.put("hovertemplate", "%{z:.1%} of %{y} predicted as %{x}: %{customdata}<extra></extra>");
         Theme.writeScale(cells.putArray("colorscale"), numbers ? Theme.SHADES : Theme.DEEP_SHADES);
         return new JsonFigure(plot.figure);
     }

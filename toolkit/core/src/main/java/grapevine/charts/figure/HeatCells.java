@@ -15,6 +15,8 @@ public final class HeatCells {
     /** More cells than these are too small for their numbers. */
     public static final int MOST_WITH_NUMBERS = 240;
 
+    private static final double NUDGE = 1e-6; // plotly would put a number at position 1 into the cell named "1"
+
     /** The title of an axis, and the names along it. */
     public record Side(String name, List<String> values) {}
 
@@ -30,7 +32,10 @@ public final class HeatCells {
                 .put("showgrid", false)
                 .put("autorange", "reversed");
         ObjectNode trace = plot.figure.withArray("/data").addObject().put("type", "heatmap");
-        trace.put("showlegend", false).put("hoverinfo", "skip");
+        trace.put("showlegend", false).put("name", "");
+        HoverText.addLine(trace, across.name(), "x");
+        HoverText.addLine(trace, down.name(), "y");
+        HoverText.addLine(trace, "", HoverText.VALUES);
         trace.putObject("colorbar").put("thickness", 16).put("outlinewidth", 0).put("title", scale);
         across.values().forEach(trace.putArray("x")::add);
         down.values().forEach(trace.putArray("y")::add);
@@ -46,11 +51,14 @@ public final class HeatCells {
     public static void cells(
             FigureBuilder plot, double[] numbers, IntToDoubleFunction shadeOfColumn, DoubleFunction<String> format) {
         ArrayNode rows = plot.figure.at("/data/0").withArray("/z"), row = rows.addArray();
+        ArrayNode values =
+                plot.figure.at("/data/0").withArray("/" + HoverText.VALUES).addArray(); // z has the shades
         for (double number : numbers) {
+            values.add(Double.isFinite(number) ? Quantity.number(number) : EMPTY);
             if (format != null)
                 plot.note(
-                        row.size(),
-                        rows.size() - 1,
+                        row.size() + NUDGE,
+                        rows.size() - 1 + NUDGE,
                         !Double.isFinite(number) ? EMPTY : format.apply(number),
                         Theme.PIXELS);
             row.add(FigureBuilder.number(shadeOfColumn.applyAsDouble(row.size())));

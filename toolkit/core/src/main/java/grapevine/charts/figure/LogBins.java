@@ -11,7 +11,7 @@ import java.util.List;
  */
 public final class LogBins {
     private static final String OTHER = "otherBins";
-    private static final List<String> PARTS = List.of("x", "y", "width");
+    private static final List<String> PARTS = List.of("x", "y", "width", HoverText.PLACES, HoverText.VALUES);
 
     private final Bins exponents;
 
@@ -31,9 +31,13 @@ public final class LogBins {
         ObjectNode other = bars.withObject("/meta").putObject(OTHER);
         PARTS.forEach(other::putArray);
         for (int bin = 0; bin < counts.length; bin++) {
-            double low = Math.pow(10, exponents.edge(bin)), high = Math.pow(10, exponents.edge(bin + 1));
-            other.withArray("/x").add((low + high) / 2);
-            other.withArray("/y").add(density ? counts[bin] / numbers.length / (high - low) : counts[bin]);
+            double low = Math.pow(10, exponents.edge(bin)),
+                    high = Math.min(Double.MAX_VALUE, Math.pow(10, exponents.edge(bin + 1)));
+            other.withArray("/x").add(low / 2 + high / 2);
+            double height = density ? counts[bin] / numbers.length / (high - low) : counts[bin];
+            other.withArray("/y").add(FigureBuilder.number(height));
+            other.withArray("/" + HoverText.PLACES).add(Quantity.number(low) + " to " + Quantity.number(high));
+            other.withArray("/" + HoverText.VALUES).add(Quantity.number(height));
             other.withArray("/width").add(high - low);
         }
         bars.withObject("/meta").put(LogGaps.NOT_POSITIVE + "x", numbers.length - logs.length);

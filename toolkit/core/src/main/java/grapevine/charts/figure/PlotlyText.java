@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Escapes the texts of a figure, which are plain, for plotly, which reads HTML tags and TeX in them. */
+/** Escapes the texts of a figure, which are plain, for plotly, which reads HTML tags, TeX and templates in them. */
 public final class PlotlyText {
     private static final Set<String> MARKUP = Set.of("hovertemplate", "hoverformat", "tickformat");
 
@@ -23,9 +23,7 @@ public final class PlotlyText {
         ObjectNode copy = figure.deepCopy();
         escapeInPlace(copy);
         if (Typesetter.of(figure).math()) markFormulas(figure, copy);
-        for (JsonNode trace : copy.path("data"))
-            if (trace.path("name").asText().contains("&")) // plotly would shorten it in the middle of an entity
-            trace.withObject("/hoverlabel").put("namelength", -1);
+        copy.withObject("/layout/hoverlabel").put("namelength", -1); // plotly would cut names, even inside an entity
         return copy;
     }
 
@@ -39,11 +37,12 @@ public final class PlotlyText {
         return JsonNode.of(escape(node.asText()));
     }
 
-    private static String escape(String text) {
+    static String escape(String text) {
         return text.replace("&", "&amp;")
                 .replace("<", "&lt;")
                 .replace(">", "&gt;")
                 .replace("$", "&#36;")
+                .replace("%{", "&#37;{")
                 .replace("\n", "<br>");
     }
 
@@ -74,8 +73,5 @@ public final class PlotlyText {
                     .put("width", Math.round(1000 * formula.width()) / 1000.0)
                     .put("path", formula.svg());
         }
-        for (JsonNode trace : escaped.path("data"))
-            if (trace.path("name").asText().contains("<span"))
-                trace.withObject("/hoverlabel").put("namelength", -1);
     }
 }

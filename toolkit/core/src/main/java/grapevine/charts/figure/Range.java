@@ -21,6 +21,15 @@ public record Range(double low, double high, boolean log) {
     /** The share of its length by which an axis is longer at both ends, so that dots there are whole. */
     public static final double RIM = 0.015;
 
+    public Range {
+        low = finite(low);
+        high = finite(high);
+    }
+
+    private static double finite(double end) {
+        return Math.clamp(end, -Double.MAX_VALUE, Double.MAX_VALUE);
+    }
+
     public Range(double low, double high) {
         this(low, high, false);
     }
@@ -49,14 +58,16 @@ public record Range(double low, double high, boolean log) {
         if (ends.getCount() == 0) return new Range(0, 1);
         double low = ends.getMin(), high = ends.getMax();
         double air = high > low ? AIR * (high - low) : low == 0 ? 1 : 0.1 * Math.abs(low);
-        return new Range(low >= 0 && low - air < 0 ? 0 : low - air, high + air);
+        return new Range(low >= 0 && low - air < 0 ? 0 : low - air, Math.max(high + air, Math.nextUp(low)));
     }
 
     /** From the lowest to the highest finite number. */
     public static Range exactly(double... numbers) {
         DoubleSummaryStatistics ends = ends(numbers);
         if (ends.getCount() == 0) return new Range(0, 1);
-        return new Range(ends.getMin(), ends.getMax() > ends.getMin() ? ends.getMax() : ends.getMin() + 1);
+        return new Range(
+                ends.getMin(),
+                ends.getMax() > ends.getMin() ? ends.getMax() : ends.getMin() + Math.max(1, Math.ulp(ends.getMin())));
     }
 
     /** Around the finite numbers above 0 on a logarithmic axis, with some air. */
@@ -66,19 +77,19 @@ public record Range(double low, double high, boolean log) {
         if (ends.getCount() == 0) return new Range(0.1, 1, true);
         if (ends.getMax() > ends.getMin() * (1 + 1e-9))
             return new Range(ends.getMin(), ends.getMax(), true).widened(AIR);
-        return new Range(
-                Math.max(Double.MIN_VALUE, ends.getMin() / 2), Math.min(Double.MAX_VALUE, 2 * ends.getMax()), true);
+        return new Range(Math.max(Double.MIN_VALUE, ends.getMin() / 2), 2 * ends.getMax(), true);
     }
 
     /** Longer at both ends by a share of its length. */
     public Range widened(double share) {
         if (!log) return new Range(low - share * (high - low), high + share * (high - low));
         double factor = Math.pow(10, share * (Math.log10(high) - Math.log10(low)));
-        return new Range(Math.max(Double.MIN_VALUE, low / factor), Math.min(Double.MAX_VALUE, high * factor), true);
+        return new Range(Math.max(Double.MIN_VALUE, low / factor), high * factor, true);
     }
 
     /** Where a number lies, from 0 at the lower end to 1 at the upper one. */
     public double share(double number) {
+        if (Double.isInfinite(high - low)) return new Range(low / 2, high / 2).share(number / 2);
         if (!log) return (number - low) / (high - low);
         return (Math.log10(number) - Math.log10(low)) / (Math.log10(high) - Math.log10(low));
     }
@@ -106,7 +117,7 @@ public record Range(double low, double high, boolean log) {
     public void write(ObjectNode axis) {
         axis.put("type", log ? "log" : "linear").put("exponentformat", log ? "power" : "e");
         double from = log ? Math.log10(low) : low, to = log ? Math.log10(high) : high, rim = RIM * (to - from);
-        axis.putArray("range").add(from - rim).add(to + rim);
+        axis.putArray("range").add(finite(from - rim)).add(finite(to + rim));
     }
 
     /** A number as the axis can show it, NaN if it cannot. */

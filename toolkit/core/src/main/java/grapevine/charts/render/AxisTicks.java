@@ -3,6 +3,7 @@ package grapevine.charts.render;
 import grapevine.charts.figure.LogGaps;
 import grapevine.charts.figure.Range;
 import grapevine.charts.figure.Theme;
+import grapevine.charts.figure.TimeScale;
 import grapevine.charts.figure.Words;
 import grapevine.charts.internal.text.Typesetter;
 import grapevine.charts.json.JsonNode;
@@ -12,6 +13,7 @@ import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.DoubleFunction;
 
 /**
@@ -36,7 +38,13 @@ public record AxisTicks(List<Tick> major, List<Double> minor, double degrees) {
         JsonNode settings = StillAxis.settings(figure, id);
         if (settings.has(LogGaps.ZERO)) return withZero(settings, spacing);
         List<Tick> ticks;
-        if (settings.has("tickvals")) ticks = chosen(settings.path("tickvals"), ends);
+        Optional<TimeScale> time =
+                TimeScale.of(settings).filter(scale -> Math.max(-ends.low(), ends.high()) < TimeTicks.FARTHEST);
+        if (settings.has("tickvals")) {
+            ticks = chosen(settings.path("tickvals"), ends);
+            if (time.isPresent())
+                ticks = labelled(ticks.stream().map(Tick::value).toList(), time.get()::text);
+        } else if (time.isPresent()) ticks = TimeTicks.of(time.get(), spacing);
         else if (ends.log()) {
             LogTicks log = settings.has("dtick")
                     ? LogTicks.of(settings)

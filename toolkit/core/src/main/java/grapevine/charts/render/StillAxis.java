@@ -8,9 +8,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.jfree.chart.axis.LogAxis;
-import org.jfree.chart.axis.NumberAxis;
-import org.jfree.chart.axis.ValueAxis;
 
 /** Reads the axes of a figure, which are called x, y and y2. */
 public final class StillAxis {
@@ -19,21 +16,6 @@ public final class StillAxis {
     static final double DOT = 4;
 
     private StillAxis() {}
-
-    /** The axis for JFreeChart, which draws nothing of it. */
-    static ValueAxis of(JsonNode figure, String id, double length) {
-        Range ends = range(figure, id, length);
-        ValueAxis axis = new NumberAxis();
-        if (ends.log()) {
-            LogAxis log = new LogAxis();
-            log.setSmallestValue(Double.MIN_VALUE);
-            axis = log;
-        }
-        axis.setRange(ends.low(), ends.high());
-        axis.setInverted(isReversed(figure, id));
-        axis.setVisible(false);
-        return axis;
-    }
 
     static JsonNode settings(JsonNode figure, String id) {
         return figure.at("/layout/" + id.charAt(0) + "axis" + id.substring(1));

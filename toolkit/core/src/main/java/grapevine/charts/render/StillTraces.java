@@ -2,6 +2,7 @@ package grapevine.charts.render;
 
 import grapevine.charts.figure.Css;
 import grapevine.charts.figure.FigureBuilder;
+import grapevine.charts.figure.Range;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.json.JsonNode;
 import java.awt.BasicStroke;
@@ -13,17 +14,17 @@ import java.awt.geom.AffineTransform;
 import java.awt.geom.Ellipse2D;
 import java.awt.geom.Line2D;
 import java.awt.geom.Rectangle2D;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.DoubleStream;
 import org.jfree.chart.annotations.XYBoxAnnotation;
 import org.jfree.chart.annotations.XYPolygonAnnotation;
-import org.jfree.chart.axis.LogAxis;
+import org.jfree.chart.axis.NumberAxis;
 import org.jfree.chart.axis.ValueAxis;
 import org.jfree.chart.plot.DatasetRenderingOrder;
 import org.jfree.chart.plot.XYPlot;
 import org.jfree.chart.renderer.xy.XYLineAndShapeRenderer;
 import org.jfree.chart.ui.Layer;
-import org.jfree.chart.ui.RectangleEdge;
 import org.jfree.chart.ui.RectangleInsets;
 import org.jfree.chart.util.ShapeUtils;
 import org.jfree.data.xy.DefaultXYDataset;
@@ -53,9 +54,9 @@ final class StillTraces {
     static void draw(Graphics2D graphics, JsonNode figure, Rectangle2D area) {
         StillTraces traces = new StillTraces(figure, area);
         XYPlot plot = traces.plot;
-        plot.setDomainAxis(StillAxis.of(figure, "x", area.getWidth()));
-        plot.setRangeAxis(StillAxis.of(figure, "y", area.getHeight()));
-        plot.setRangeAxis(1, StillAxis.of(figure, "y2", area.getHeight()));
+        plot.setDomainAxis(unitAxis(figure, "x"));
+        plot.setRangeAxis(unitAxis(figure, "y"));
+        plot.setRangeAxis(1, unitAxis(figure, "y2"));
         plot.setInsets(RectangleInsets.ZERO_INSETS);
         plot.setAxisOffset(RectangleInsets.ZERO_INSETS);
         plot.setBackgroundPaint(null);
@@ -69,28 +70,57 @@ final class StillTraces {
         plot.draw(graphics, (Rectangle2D) area.clone(), null, null, null);
     }
 
+    /** JFreeChart gets positions from 0 to 1, since it fails or hangs on very large and very small numbers. */
+    private static ValueAxis unitAxis(JsonNode figure, String id) {
+        ValueAxis axis = new NumberAxis();
+        axis.setRange(0, 1);
+        axis.setInverted(StillAxis.isReversed(figure, id));
+        axis.setVisible(false);
+        return axis;
+    }
+
+    /** The positions of numbers on an axis. What a logarithmic one cannot show is a gap in a line, and its lower end in an area. */
+    private double[] shares(String id, double[] numbers, boolean filled) {
+        Range ends = StillAxis.range(figure, id, id.equals("x") ? area.getWidth() : area.getHeight());
+        return Arrays.stream(numbers)
+                .map(number -> ends.log() && number <= 0 ? (filled ? 0 : Double.NaN) : ends.share(number))
+                .toArray();
+    }
+
+    /** Where each of so many cells along an axis begins, and where the last ends. */
+    private double[] edges(String id, int cells) {
+        return shares(
+                id,
+                DoubleStream.iterate(-0.5, edge -> edge + 1).limit(cells + 1L).toArray(),
+                true);
+    }
+
     private void cells(JsonNode trace) {
         StillScale scale = new StillScale(trace, "z");
         JsonNode rows = trace.path("z");
-        double up = plot.getRangeAxis().isInverted() ? -0.5 : 0.5;
+        double[]
+                across = edges("x", rows.stream().mapToInt(JsonNode::size).max().orElse(0)),
+                up = edges("y", rows.size());
+        int lower = plot.getRangeAxis().isInverted() ? 1 : 0;
         for (int y = 0; y < rows.size(); y++)
             for (int x = 0; x < rows.path(y).size(); x++) {
                 JsonNode number = rows.path(y).path(x);
                 if (!number.isNumber()) continue;
                 Color color = scale.color(number.asDouble());
                 BasicStroke rim = new BasicStroke(1); // no white lines between cells
-                plot.addAnnotation(new XYBoxAnnotation(x - 0.5, y - up, x + 0.5, y + up, rim, color, color));
+                plot.addAnnotation(new XYBoxAnnotation(
+                        across[x], up[y + lower], across[x + 1], up[y + 1 - lower], rim, color, color));
             }
     }
 
     private void scatter(JsonNode trace) {
         int axis = trace.path("yaxis").asText().equals("y2") ? 1 : 0, index = plot.getDatasetCount();
-        double[] x = StillAxis.places(figure, trace, "x"), y = StillAxis.places(figure, trace, "y");
-        XYLineAndShapeRenderer renderer = renderer(trace, x.length);
         boolean filled = isFilled(trace);
-        clamp(x, plot.getDomainAxis(), filled);
-        clamp(y, plot.getRangeAxis(axis), filled);
-        shift(x, trace.path("meta").path(FigureBuilder.SHIFT).asDouble());
+        double[] x = shares("x", StillAxis.places(figure, trace, "x"), filled),
+                y = shares(axis == 0 ? "y" : "y2", StillAxis.places(figure, trace, "y"), filled);
+        XYLineAndShapeRenderer renderer = renderer(trace, x.length);
+        double shift = trace.path("meta").path(FigureBuilder.SHIFT).asDouble() / area.getWidth();
+        Arrays.setAll(x, i -> x[i] + shift); // so that error bars at one number stand side by side
         DoubleStream.Builder corners = DoubleStream.builder();
         for (int i = 0; i <= x.length && filled; i++) {
             if (i < x.length && Double.isFinite(x[i] + y[i])) corners.add(x[i]).add(y[i]);
@@ -104,20 +134,6 @@ final class StillTraces {
         plot.setRenderer(index, renderer);
         plot.setDataset(index, data);
         plot.mapDatasetToRangeAxis(index, axis);
-    }
-
-    /** Moves places to the right by some pixels, so that error bars at one number stand side by side. */
-    private void shift(double[] places, double pixels) {
-        ValueAxis axis = plot.getDomainAxis();
-        for (int i = 0; i < places.length && pixels != 0; i++)
-            places[i] = axis.java2DToValue(
-                    axis.valueToJava2D(places[i], area, RectangleEdge.BOTTOM) + pixels, area, RectangleEdge.BOTTOM);
-    }
-
-    /** What a logarithmic axis cannot show is a gap in a line, and the lower end of the axis in an area. */
-    private static void clamp(double[] places, ValueAxis axis, boolean filled) {
-        for (int i = 0; i < places.length && axis instanceof LogAxis; i++)
-            if (places[i] <= 0) places[i] = filled ? axis.getLowerBound() : Double.NaN;
     }
 
     /** Draws the sample of a trace in a legend, around a point. */

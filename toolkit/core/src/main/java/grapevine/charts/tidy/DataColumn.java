@@ -3,16 +3,19 @@ package grapevine.charts.tidy;
 import static grapevine.base.Records.require;
 
 import ai.djl.ndarray.NDArray;
+import grapevine.base.Quoted;
+import grapevine.charts.figure.TimeScale;
 import java.lang.reflect.Array;
-import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.BaseStream;
@@ -20,7 +23,7 @@ import java.util.stream.IntStream;
 import tech.tablesaw.api.BooleanColumn;
 import tech.tablesaw.columns.Column;
 
-/** A column of a plot: a copy of some numbers or texts, in which a text is kept as the number of its category. */
+/** A column of a plot: a copy of some numbers, times or texts. A time is kept as seconds, and a text as the number of its category. */
 public final class DataColumn {
 
     /** The most values of a column. */
@@ -28,12 +31,21 @@ public final class DataColumn {
 
     static final String COUNT = "count";
 
-    private static final int FEW = 12;
+    /** The most values of a factor. */
+    public static final int FEW = 12;
+
     private static final Pattern NUMBER = Pattern.compile("[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d+)?");
+
+    /** A number as PyTorch and NumPy print it. */
+    private static final Pattern PRINTED = Pattern.compile("(tensor|array|np\\.\\w+)\\(.*\\)");
+
+    private static final double LONG = 1e12; // whole numbers from here on would be written with an exponent
 
     private final String name;
     private final double[] values; // NaN if missing
     private final List<Level> categories; // empty for numbers
+    private final Map<Double, Long> ids = new HashMap<>(); // all digits of its long whole numbers
+    private Optional<TimeScale> time = Optional.empty();
     private boolean counts;
     private volatile double[] distinct; // null until it is needed
 
@@ -69,13 +81,7 @@ public final class DataColumn {
     public static DataColumn of(String call, Column<?> column) {
         requireFew(call, column.size());
         DataColumn copy = of(call, column.name(), column.size(), row -> column.isMissing(row) ? null : column.get(row));
-        if (!(column instanceof BooleanColumn)) return copy;
-        return new DataColumn(
-                copy.name,
-                copy.values,
-                copy.categories.stream()
-                        .map(level -> new Level(copy.name + " = " + level.label(), level.label(), null))
-                        .toList());
+        return column instanceof BooleanColumn ? copy.underItsName() : copy;
     }
 
     /** Copies an array, a list, a stream, an NDArray or a table's column, whose name it keeps. */
@@ -88,7 +94,9 @@ public final class DataColumn {
     private static DataColumn of(String call, String name, int size, IntFunction<Object> element) {
         double[] values = new double[size];
         Map<Object, Integer> texts = new LinkedHashMap<>();
+        DataColumn numbers = numbers(name, values);
         Object number = null;
+        boolean merged = false; // whether two ids have become one double
         for (int row = 0; row < size; row++) {
             Object value = element.apply(row);
             if (isSequence(value))
@@ -96,26 +104,49 @@ public final class DataColumn {
             if (value == null) values[row] = Double.NaN;
             else if (value instanceof Number known) {
                 values[row] = known instanceof Float ? Double.parseDouble(known.toString()) : known.doubleValue();
+                if (known instanceof Long id && Math.abs(values[row]) >= LONG)
+                    merged |= !id.equals(numbers.ids.computeIfAbsent(values[row], rounded -> id));
                 number = value;
             } else
                 values[row] = texts.computeIfAbsent(
-                        value instanceof Temporal ? value : value.toString(), text -> texts.size());
+                        TimeScale.read(value).isPresent() ? value : value.toString(), text -> texts.size());
         }
         if (number != null && !texts.isEmpty())
             throw new IllegalArgumentException(call + " needs either numbers or texts, got " + number + " and \""
                     + texts.keySet().iterator().next() + "\"");
-        List<String> names = texts.keySet().stream().map(Object::toString).toList();
-        if (texts.keySet().stream().allMatch(Temporal.class::isInstance)
-                && !texts.isEmpty()) { // dates sort as their texts do
-            List<String> seen = names, sorted = names.stream().sorted().toList();
-            Arrays.setAll(
+        if (merged)
+            return of(call, name, size, row -> Objects.toString(element.apply(row), null))
+                    .underItsName();
+        if (texts.isEmpty()) return numbers;
+        List<TimeScale.Time> times = texts.keySet().stream()
+                .flatMap(key -> TimeScale.read(key).stream())
+                .toList();
+        TreeSet<TimeScale> scales =
+                new TreeSet<>(times.stream().map(TimeScale.Time::scale).toList());
+        if (times.size() < texts.size() || (scales.size() > 1 && scales.contains(TimeScale.CLOCK)))
+            return new DataColumn(
+                    name,
                     values,
-                    row -> Double.isNaN(values[row])
-                            ? Double.NaN
-                            : Collections.binarySearch(sorted, seen.get((int) values[row])));
-            names = sorted;
-        }
-        return new DataColumn(name, values, names.stream().map(Level::category).toList());
+                    texts.keySet().stream()
+                            .map(text -> Level.category(text.toString()))
+                            .toList());
+        Arrays.setAll(
+                values,
+                row -> Double.isNaN(values[row])
+                        ? Double.NaN
+                        : times.get((int) values[row]).seconds());
+        numbers.time = Optional.of(scales.last());
+        return numbers;
+    }
+
+    /** The same texts, which a legend writes as "name = text". */
+    private DataColumn underItsName() {
+        return new DataColumn(
+                name,
+                values,
+                categories.stream()
+                        .map(level -> new Level(name + " = " + level.label(), level.label(), null))
+                        .toList());
     }
 
     private static boolean isSequence(Object value) {
@@ -195,11 +226,24 @@ public final class DataColumn {
         return !categories.isEmpty();
     }
 
+    /** The scale of its dates, times or durations; empty for other values. */
+    public Optional<TimeScale> time() {
+        return time;
+    }
+
+    /** Whether it holds dates, which say where a value stands, as names do. */
+    boolean isDates() {
+        return time.filter(scale -> scale != TimeScale.CLOCK).isPresent();
+    }
+
     /** The same values again and again. */
     public DataColumn repeated(int times) {
         double[] all = new double[times * values.length];
         Arrays.setAll(all, row -> values[row % values.length]);
-        return new DataColumn(name, all, categories);
+        DataColumn copy = new DataColumn(name, all, categories);
+        copy.ids.putAll(ids);
+        copy.time = time;
+        return copy;
     }
 
     /** Its finite values, each once: numbers from the lowest, and categories in their order. */
@@ -240,18 +284,26 @@ public final class DataColumn {
                         .toArray());
     }
 
-    /** A text that keeps a column from being one of numbers, which most of its rows are; empty if there is none. */
-    Optional<String> textAmongNumbers() {
-        if (!isText()) return Optional.empty();
+    /** Rejects a text that keeps it from being a column of numbers, which most of its rows are. */
+    void requireNoTextAmongNumbers(String role) {
         List<Boolean> numeric = categories.stream()
                 .map(level -> number(level.name()).isPresent())
                 .toList();
-        long numbers = Arrays.stream(values)
-                .filter(value -> !Double.isNaN(value) && numeric.get((int) value))
-                .count();
-        return 2 * numbers > size() && numeric.contains(false)
-                ? Optional.of(categories.get(numeric.indexOf(false)).name())
-                : Optional.empty();
+        double[] cells = Arrays.stream(values)
+                .filter(value -> isText() && !Double.isNaN(value))
+                .toArray();
+        long numbers =
+                Arrays.stream(cells).filter(cell -> numeric.get((int) cell)).count();
+        for (int k = 0; k < categories.size(); k++) {
+            String text = categories.get(k).name();
+            boolean printed = PRINTED.matcher(text).matches();
+            if (printed || (2 * numbers > cells.length && !numeric.get(k)))
+                throw new IllegalArgumentException("a plot needs numbers for " + role + ", got \"" + Quoted.of(text)
+                        + (name.isEmpty() ? "\"" : "\" among those of " + Quoted.of(name)) + "; "
+                        + (printed
+                                ? "new Csv(file).table() reads such cells as numbers"
+                                : "leave out its rows, or take them all as names with bars() or boxes()"));
+        }
     }
 
     /** Reads a number, also one that is not finite as Python, R and Java write it. */
@@ -275,6 +327,9 @@ public final class DataColumn {
     /** One of its values in words. */
     public Level level(double value) {
         if (Double.isNaN(value)) return new Level("no " + name, "none", null);
-        return isText() ? categories.get((int) value) : Level.of(name, value);
+        if (isText()) return categories.get((int) value);
+        if (time.isPresent()) return Level.category(time.get().text(value));
+        Long id = ids.get(value);
+        return id == null ? Level.of(name, value) : new Level(name + " = " + id, id.toString(), value);
     }
 }

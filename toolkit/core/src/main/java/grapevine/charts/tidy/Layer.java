@@ -156,10 +156,15 @@ public record Layer(
 
     /** Its rows by their values in those of some columns that it has, in the order of these values. */
     Map<double[], int[]> split(List<String> names) {
+        return split(names, IntStream.range(0, y.size()).toArray());
+    }
+
+    /** The same for some of its rows. */
+    Map<double[], int[]> split(List<String> names, int[] among) {
         List<DataColumn> keys =
                 names.stream().filter(columns::containsKey).map(columns::get).toList();
         Map<double[], IntStream.Builder> found = new TreeMap<>(Arrays::compare);
-        for (int row = 0; row < y.size(); row++) {
+        for (int row : among) {
             double[] key = new double[keys.size()];
             for (int k = 0; k < key.length; k++) key[k] = keys.get(k).get(row) + 0.0;
             found.computeIfAbsent(key, values -> IntStream.builder()).add(row);
@@ -169,9 +174,17 @@ public record Layer(
         return rows;
     }
 
-    /** Whether its values lie along x, and their names along y. */
+    /** Those of some rows that have both x and y. A log may have other rows for other measures. */
+    int[] measured(int[] rows) {
+        return Arrays.stream(rows)
+                .filter(row -> Double.isFinite(x.orElseThrow().get(row)) && Double.isFinite(y.get(row)))
+                .toArray();
+    }
+
+    /** Whether its values lie along x, and their names or dates along y. */
     public boolean isSideways() {
-        return y.isText() && x.filter(column -> !column.isText()).isPresent();
+        return (y.isText() || y.isDates())
+                && x.filter(column -> !column.isText() && !column.isDates()).isPresent();
     }
 
     /** The same layer with x and y exchanged, if its names lie along y. */

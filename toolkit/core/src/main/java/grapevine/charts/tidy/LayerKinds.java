@@ -3,8 +3,10 @@ package grapevine.charts.tidy;
 import static grapevine.base.Records.require;
 
 import grapevine.charts.figure.Quantity;
+import grapevine.charts.figure.TimeScale;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -19,7 +21,8 @@ record LayerKinds(PlotRoles roles, boolean sideways) {
     /** Few numbers that were chosen, unlike the rounds at which a run was measured. */
     static boolean isFactor(Layer layer) {
         return layer.x()
-                .filter(x -> !x.name().equals("round") && !Quantity.AXES.contains(x.name()) && x.hasFewValues())
+                .filter(x -> x.time().isEmpty() && x.hasFewValues())
+                .filter(x -> !x.name().equals("round") && !Quantity.AXES.contains(x.name()))
                 .isPresent();
     }
 
@@ -27,7 +30,11 @@ record LayerKinds(PlotRoles roles, boolean sideways) {
     Layer prepared(Layer given) {
         Layer layer = given.upright();
         boolean table = layer.source() == Layer.Source.TABLE;
-        if (layer.x().isEmpty() && layer.y().isText()) {
+        requireNumbers(given);
+        boolean days = layer.y().isDates()
+                && !layer.y().time().equals(Optional.of(TimeScale.INSTANTS))
+                && layer.kind().filter(PlotKind::hasBins).isEmpty();
+        if (layer.x().isEmpty() && (layer.y().isText() || days)) {
             PlotKind kind = layer.kind()
                     .filter(chosen -> !chosen.hasBins() && chosen != PlotKind.BOXES)
                     .orElse(PlotKind.BARS);
@@ -52,11 +59,34 @@ record LayerKinds(PlotRoles roles, boolean sideways) {
                         || !(kind.hasBins() || kind == PlotKind.BOXES || kind == PlotKind.STACKED_BARS),
                 "interval(...) needs lines, dots or bars, got " + kind.call);
         boolean whole = kind.hasBins() || kind == PlotKind.BOXES || (table && kind.isWide());
-        if (kind == PlotKind.LINES && table && isFactor(layer)) kind = PlotKind.JOINED_DOTS;
+        if (kind == PlotKind.LINES && table && isFactor(layer) && !hasOwnClocks(layer)) kind = PlotKind.JOINED_DOTS;
         Layer placed = layer.x().isPresent() || whole
                 ? layer
                 : layer.with(DataColumn.index("", layer.y().size()), layer.y());
         return placed.drawn(Optional.of(kind), true);
+    }
+
+    /** Texts among numbers are names only if a call says so, or if they are few and along x or counted, as in 0.1, 1 and iid. */
+    private static void requireNumbers(Layer layer) {
+        boolean wide =
+                layer.kind().filter(kind -> kind.isWide() && !kind.hasBins()).isPresent();
+        boolean counted =
+                layer.x().isEmpty() && layer.y().isText() && layer.y().hasFewValues() && isRepeated(layer.y());
+        if (!(wide || counted) || layer.x().filter(DataColumn::isText).isPresent())
+            layer.y().requireNoTextAmongNumbers("y");
+        if (!wide && !layer.kind().equals(Optional.of(PlotKind.DOTS)))
+            layer.x().filter(x -> !x.hasFewValues()).ifPresent(x -> x.requireNoTextAmongNumbers("x"));
+    }
+
+    private Collection<int[]> curves(Layer layer) {
+        return layer.split(Stream.concat(roles.panels().stream(), roles.colours().stream())
+                        .toList())
+                .values();
+    }
+
+    private boolean hasOwnClocks(Layer layer) {
+        return curves(layer).stream()
+                .anyMatch(rows -> !Repetitions.of(layer, rows).isEmpty());
     }
 
     /** Lines where the order of x or its repetition suggests them, and otherwise dots. */
@@ -67,10 +97,8 @@ record LayerKinds(PlotRoles roles, boolean sideways) {
         if (x.isText()) return PlotKind.DOTS;
         if (!roles.labels().isEmpty() && table) return PlotKind.DOTS;
         if (layer.source() == Layer.Source.MATRIX || (table && isRepeated(x))) return PlotKind.LINES;
-        Collection<int[]> curves = layer.split(Stream.concat(roles.panels().stream(), roles.colours().stream())
-                        .toList())
-                .values();
-        return 2 * curves.size() <= x.size() && curves.stream().allMatch(rows -> isOrdered(x, rows))
+        Collection<int[]> curves = curves(layer);
+        return 2 * curves.size() <= x.size() && curves.stream().allMatch(rows -> isCurve(layer, rows))
                 ? PlotKind.LINES
                 : PlotKind.DOTS;
     }
@@ -82,9 +110,16 @@ record LayerKinds(PlotRoles roles, boolean sideways) {
                 || (4 * places.length < 3 * x.size() && Arrays.stream(places).allMatch(at -> at == Math.rint(at)));
     }
 
-    private static boolean isOrdered(DataColumn x, int[] rows) {
-        double[] all =
-                Arrays.stream(rows).mapToDouble(x::get).filter(Double::isFinite).toArray();
+    /** Whether x only rises or only falls in these rows, or in those of each repetition among them. */
+    private static boolean isCurve(Layer layer, int[] rows) {
+        List<List<Integer>> runs = Repetitions.of(layer, rows);
+        if (!runs.isEmpty())
+            return runs.stream()
+                    .allMatch(run -> run.equals(run.stream().sorted().toList()));
+        double[] all = Arrays.stream(layer.source() == Layer.Source.TABLE ? layer.measured(rows) : rows)
+                .mapToDouble(layer.x().orElseThrow()::get)
+                .filter(Double::isFinite)
+                .toArray();
         return IntStream.range(1, all.length).allMatch(k -> all[k - 1] < all[k])
                 || IntStream.range(1, all.length).allMatch(k -> all[k - 1] > all[k]);
     }

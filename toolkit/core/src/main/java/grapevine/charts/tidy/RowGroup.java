@@ -66,9 +66,16 @@ public record RowGroup(Layer layer, int[] rows, List<Level> legend, List<Level> 
         return places.values().stream().map(some -> some.build().toArray()).toList();
     }
 
+    /** The rows of each point of a line through repetitions with their own clocks; none for other rows. */
+    public List<int[]> aligned() {
+        if (kind() != PlotKind.LINES) return List.of();
+        return Repetitions.aligned(Repetitions.of(layer, rows)).stream()
+                .map(point -> point.stream().mapToInt(row -> row).toArray())
+                .toList();
+    }
+
     /** The columns of texts or of repeated numbers that a mean mixes, such as the algorithm if no colour shows it. */
-    public List<String> pooledFactors(IntToDoubleFunction place) {
-        List<int[]> points = split(place, true, false);
+    public List<String> pooledFactors(List<int[]> points) {
         return layer.columns().values().stream()
                 .filter(column -> !column.name().equals(layer.y().name())
                         && !shade.map(DataColumn::name).equals(Optional.of(column.name()))

@@ -5,8 +5,10 @@ import static grapevine.base.Records.require;
 import grapevine.base.Quoted;
 import grapevine.charts.figure.Look;
 import grapevine.charts.figure.Quantity;
+import grapevine.charts.figure.TimeScale;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -51,11 +53,14 @@ public final class TableMapping {
         Optional<DataColumn> colour = roles.colours().size() == 1
                 ? Optional.ofNullable(first.columns().get(roles.colours().get(0)))
                         .map(column -> map ? column.withInfinities() : column)
-                        .filter(column -> !column.isText())
+                        .filter(column -> !column.isText() && !column.isDates())
                 : Optional.empty();
         boolean texts =
                 first.y().isText() && first.x().filter(DataColumn::isText).isPresent();
         if (map || (first.kind().isEmpty() && texts && colour.isPresent())) {
+            roles.colours().stream()
+                    .filter(name -> colour.isEmpty() && first.columns().containsKey(name))
+                    .forEach(name -> first.columns().get(name).requireNoTextAmongNumbers("the colour"));
             boolean matrix = first.source() == Layer.Source.MATRIX;
             require(
                     given.size() == 1
@@ -75,12 +80,6 @@ public final class TableMapping {
             sideways = false;
         } else {
             sideways = first.isSideways();
-            if (sideways && first.kind().filter(PlotKind::isWide).isEmpty())
-                first.y().textAmongNumbers().ifPresent(text -> {
-                    throw new IllegalArgumentException("a plot needs numbers for y, got \"" + Quoted.of(text)
-                            + "\" among those of " + Quoted.of(first.y().name())
-                            + "; leave out its rows, or take them all as names with bars() or boxes()");
-                });
             layers = given.stream()
                     .map(new LayerKinds(roles, sideways)::prepared)
                     .toList();
@@ -94,15 +93,29 @@ public final class TableMapping {
         requireFew("panels", groups.stream().map(group -> RowGroup.name(group.panel())), MOST_PANELS);
         places = DataColumn.numbers(
                         "",
-                        layers.stream()
-                                .flatMap(layer -> layer.x().stream().filter(x -> !x.isText()))
+                        numeric()
                                 .flatMapToDouble(x -> Arrays.stream(x.distinct()))
                                 .toArray())
                 .distinct();
+        require(
+                numeric().map(DataColumn::isDates).distinct().count() < 2,
+                "and(name, x, y) needs dates along x for all curves or for none, got dates and numbers");
         factor = LayerKinds.isFactor(layers.get(0));
         names = isMap() ? List.of() : names();
         requireFew("names along an axis", names.stream(), MOST_NAMES);
         names.forEach(name -> positions.put(name, positions.size()));
+    }
+
+    /** The columns of numbers or times along the axis of the places. */
+    private Stream<DataColumn> numeric() {
+        return layers.stream().flatMap(layer -> layer.x().stream().filter(x -> !x.isText()));
+    }
+
+    /** The scale of the times along that axis; empty if it has none. */
+    public Optional<TimeScale> time() {
+        Stream<DataColumn> binned =
+                layers.stream().filter(layer -> layer.x().isEmpty()).map(Layer::y);
+        return Stream.concat(numeric(), binned).flatMap(x -> x.time().stream()).max(Comparator.naturalOrder());
     }
 
     /** Rejects a name that is no column of the first layer. */
@@ -121,7 +134,10 @@ public final class TableMapping {
     }
 
     private static void requireFew(String what, Stream<String> all, int most) {
-        long count = all.distinct().count();
+        requireFew(what, all.distinct().count(), most);
+    }
+
+    private static void requireFew(String what, long count, int most) {
         require(
                 count <= most,
                 "a plot needs at most " + most + " " + what + ", got " + count + "; choose a column with fewer values");
@@ -169,29 +185,27 @@ public final class TableMapping {
                 .toList();
     }
 
-    /** Texts are names, and so are the numbers on which boxes or a few bars stand. */
+    /** Texts are names, and so are the numbers on which boxes stand, and the numbers or times of a few bars or boxes. */
     private List<String> names() {
         boolean binned = groups.stream().anyMatch(group -> group.kind().hasBins());
         boolean named = groups.stream()
-                .anyMatch(group -> group.kind() == PlotKind.BOXES
+                .anyMatch(group -> (group.kind() == PlotKind.BOXES && time().isEmpty())
                         || group.layer()
                                 .x()
                                 .map(DataColumn::isText)
                                 .orElse(!group.kind().hasBins())
                         || (group.kind().isWide() && !binned && places.length <= MOST_NAMED_NUMBERS));
         if (!named) return List.of();
+        requireFew("names along an axis", places.length, MOST_NAMES);
         require(!binned, "a histogram needs numbers along x, got names beside it");
         Set<String> all = new LinkedHashSet<>();
-        Arrays.stream(places)
-                .limit(MOST_NAMES + 1)
-                .forEach(place -> all.add(Level.of("", place).label()));
+        for (double place : places)
+            all.add(numeric().findFirst().orElseThrow().level(place).label());
         for (RowGroup group : groups)
             if (group.layer().x().isEmpty()) all.add(ownPlace(group));
             else if (group.layer().x().get().isText()) {
                 DataColumn x = group.layer().x().get();
-                Arrays.stream(x.distinct())
-                        .limit(MOST_NAMES + 1)
-                        .forEach(value -> all.add(x.level(value).label()));
+                for (double value : x.distinct()) all.add(x.level(value).label());
             }
         return List.copyOf(all);
     }

@@ -4,13 +4,10 @@ import static grapevine.base.Records.require;
 
 import ai.djl.ndarray.NDArray;
 import grapevine.base.Quoted;
-import grapevine.charts.Band;
 import grapevine.charts.Chart;
-import grapevine.charts.Legend;
-import grapevine.charts.Scores;
+import grapevine.charts.Plot;
+import grapevine.charts.figure.ChartNotes;
 import grapevine.core.ConfidenceInterval;
-import grapevine.core.History;
-import grapevine.core.Measurement;
 import grapevine.core.measures.SiteTests;
 import grapevine.data.Dataset;
 import grapevine.lab.live.LiveRun;
@@ -19,10 +16,7 @@ import grapevine.lab.setup.Arguments;
 import grapevine.lab.setup.FromData;
 import grapevine.lab.setup.Setup;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import tech.tablesaw.api.Table;
 
@@ -197,20 +191,10 @@ public final class SiteComparison {
     public Chart chart() {
         require(hasChart(), "chart() needs a site with a gain, got none; table() shows the test rows and scores");
         String metric = "gain in " + together.score();
-        Map<String, History> dots = new LinkedHashMap<>();
-        for (int site = 0; site < together.names().size(); site++) {
-            ConfidenceInterval gain = gain(site);
-            double[] range = DoubleStream.of(gain.low(), gain.mean(), gain.high())
-                    .filter(Double::isFinite)
-                    .toArray();
-            if (range.length > 0)
-                dots.put(
-                        together.names().get(site),
-                        new History(List.of(new Measurement(0, 0, 0, 0, Map.of(metric, range)))));
-        }
-        return Scores.of(together.names(), Map.of("gain", dots), metric, Band.RANGE)
-                .title(metric + " over training alone")
-                .subtitle("on each site's own test rows, with 95 % intervals")
-                .legend(Legend.NONE);
+        Table gains = table();
+        gains.column("gain").setName(metric);
+        Chart chart = Plot.of(gains, "site", metric).interval("low", "high").chart();
+        return ChartNotes.defaultTitle(chart, metric + " over training alone")
+                .subtitle("on each site's own test rows, with 95 % intervals");
     }
 }
