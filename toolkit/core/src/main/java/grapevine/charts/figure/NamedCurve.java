@@ -129,10 +129,11 @@ public record NamedCurve(String name, List<ObjectNode> traces, List<ObjectNode> 
     }
 
     private static void relabel(ObjectNode figure, UnaryOperator<String> renamed) {
-        for (String letter : List.of("x", "y"))
-            if (figure.at("/layout/" + letter + "axis/ticktext") instanceof ArrayNode names)
-                for (int i = 0; i < names.size(); i++)
-                    names.set(i, renamed.apply(names.path(i).asText()));
+        for (String key : List.of("ticktext", HoverText.PLACES))
+            for (JsonNode found : figure.findValues(key))
+                if (found instanceof ArrayNode names)
+                    for (int i = 0; i < names.size(); i++)
+                        names.set(i, renamed.apply(names.path(i).asText()));
         if (!figure.at("/layout/meta").has(LABELLED)) return;
         for (JsonNode note : figure.at("/layout/annotations"))
             ((ObjectNode) note).put("text", renamed.apply(note.path("text").asText()));

@@ -6,6 +6,7 @@ import grapevine.charts.figure.LogGaps;
 import grapevine.charts.figure.Range;
 import grapevine.charts.figure.StrictJson;
 import grapevine.charts.figure.Theme;
+import grapevine.charts.figure.TimeScale;
 import grapevine.charts.figure.Words;
 import grapevine.charts.internal.text.Typesetter;
 import grapevine.charts.json.ArrayNode;
@@ -229,7 +230,11 @@ final class AxisLayout {
     /** Tells plotly how many ticks fit, the labels of chosen ones, and how names break and slant. */
     void writeLabels(ObjectNode axis) {
         List<String> names = StillAxis.names(figure, id);
-        boolean given = settings.has("tickvals") || settings.has(LogGaps.ZERO),
+        boolean
+                given =
+                        settings.has("tickvals")
+                                || settings.has(LogGaps.ZERO)
+                                || TimeScale.of(settings).isPresent(),
                 broken = ticks.major().stream().anyMatch(tick -> tick.label().contains("\n"));
         if (isVisible() && names.isEmpty() && !ends.log() && (length < SHORT || Words.isForPaper(figure)))
             axis.put("nticks", Math.max(2, ticks.major().size() + 1));

@@ -137,6 +137,8 @@ public final class Shapes {
         if (trace.has(Histograms.LEAST)) shape.set(Histograms.LEAST + along(trace), trace.get(Histograms.LEAST));
         double[] places = StillAxis.places(figure, trace, along(trace)),
                 heights = StillAxis.places(figure, trace, up(trace));
+        if (!trace.has("hovertemplate")) // plotly would add the base of a stacked bar to its number
+        ((ObjectNode) trace).put("hovertemplate", "%{label}: %{customdata}").set("customdata", trace.path(up(trace)));
         for (int i = 0; i < places.length; i++) {
             boolean finite = Double.isFinite(places[i] + heights[i]);
             double base = mode.matches("stack|relative")
