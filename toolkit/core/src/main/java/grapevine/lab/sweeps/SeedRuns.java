@@ -1,6 +1,7 @@
 package grapevine.lab.sweeps;
 
 import grapevine.charts.tidy.Level;
+import grapevine.charts.tidy.Repetitions;
 import grapevine.charts.tidy.SeedAverages;
 import grapevine.core.ConfidenceInterval;
 import grapevine.core.History;
@@ -271,16 +272,11 @@ public final class SeedRuns implements LatexTable.Entry, SeedAverages {
         List<History> all = List.copyOf(seeds);
         Subject one = all.isEmpty() ? setup.get().subject() : all.get(0).subject();
         Subject subject = new Subject(one.method(), one.setting(), true, List.of(), missingSeeds());
-        if (all.isEmpty()) return new History(List.of(), subject);
-        List<Measurement> rows = new ArrayList<>();
-        int fewest =
-                all.stream().mapToInt(history -> history.rows().size()).min().orElseThrow(); // budgets end runs early
-        for (int row = 0; row < fewest - 1; row++) {
-            int at = row;
-            rows.add(
-                    averaged(all.stream().map(history -> history.rows().get(at)).toList()));
-        }
-        rows.add(averaged(all.stream().map(History::last).toList()));
+        List<Measurement> rows = Repetitions.aligned(
+                        all.stream().map(History::rows).toList())
+                .stream()
+                .map(SeedRuns::averaged)
+                .toList();
         return new History(rows, subject);
     }
 
