@@ -168,6 +168,7 @@ class SiteScoresTest {
             assertArrayEquals(new double[] {7, 300, 12}, column(gains.table(), "test rows"));
             assertEquals(gains.toString(), SiteGains.of(run, alone).toString());
             assertEquals("gain in accuracy over training alone", gains.chart().title());
+            assertArrayEquals(column(gains.table(), "gain"), new ChartImage(gains.chart()).markers("y"));
         }
     }
 

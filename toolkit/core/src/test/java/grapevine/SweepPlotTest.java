@@ -9,8 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.channel.ExponentialTime;
 import grapevine.charts.Chart;
 import grapevine.charts.Drawable;
+import grapevine.charts.Plot;
 import grapevine.charts.Size;
 import grapevine.charts.SweepPlot;
 import grapevine.charts.figure.StrictJson;
@@ -203,5 +205,19 @@ class SweepPlotTest {
                 json(ERRORS.plot("steps", "eta").colour("error").at(1, 2))
                         .findValues("zmin")
                         .size());
+    }
+
+    @Test
+    void theTableOfSeedsWithOwnClocksGivesTheCurveOfTheirSweep() {
+        Results results = Sweep.of(
+                        DIGITS.timing(t -> t.compute(new ExponentialTime(1))).evaluateEvery(1))
+                .seeds(0, 1, 2)
+                .run(4);
+        JsonNode own = Words.curves(json(results.plot("time", "accuracy"))).getFirst(),
+                ofTable =
+                        Words.curves(json(Plot.of(results.tidy(), "time", "accuracy")))
+                                .getFirst();
+        for (String letter : List.of("x", "y"))
+            assertArrayEquals(numbers(own.path(letter)), numbers(ofTable.path(letter)), 1e-6);
     }
 }
