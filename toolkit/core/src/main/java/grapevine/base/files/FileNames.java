@@ -15,7 +15,7 @@ public final class FileNames {
      * @throws IllegalArgumentException if it has none of them
      */
     public static String ending(String call, Path file, String... endings) {
-        String name = file == null ? "null" : String.valueOf(file.getFileName());
+        String name = String.valueOf(file == null || file.getFileName() == null ? file : file.getFileName());
         for (String ending : endings) if (name.toLowerCase(Locale.ROOT).endsWith("." + ending)) return ending;
         String known = ("." + String.join(", .", endings)).replaceFirst(", ([^,]+)$", " or $1");
         throw new IllegalArgumentException(call + " needs a name that ends in " + known + ", got " + name);
