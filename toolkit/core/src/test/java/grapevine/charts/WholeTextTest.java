@@ -19,6 +19,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tech.tablesaw.api.IntColumn;
+import tech.tablesaw.api.StringColumn;
+import tech.tablesaw.api.Table;
 
 /** All text of a saved chart is whole, on the page, and clear of other text. */
 class WholeTextTest {
@@ -55,6 +58,21 @@ class WholeTextTest {
             assertTrue(live.at("/data/1/name").asText().contains("<br>"));
             assertEquals(ten, live.at("/data/1/name").asText().replace("<br>", " "));
         }
+    }
+
+    @Test
+    void aLongNameBelowAnAxisBreaksOnlyBetweenItsWords() throws Exception {
+        List<String> sites = IntStream.range(10, 22)
+                .mapToObj(k -> "Universitätsklinikum Lübeck " + k)
+                .toList();
+        Table gains = Table.create(StringColumn.create("site", sites), IntColumn.indexColumn("gain", 12, 0));
+        JsonNode labels =
+                ChartJson.parse(Plot.of(gains, "site", "gain").chart().json()).at("/layout/xaxis/ticktext");
+        assertEquals(
+                sites,
+                labels.stream()
+                        .map(label -> label.asText().replace("<br>", " "))
+                        .toList());
     }
 
     @Test

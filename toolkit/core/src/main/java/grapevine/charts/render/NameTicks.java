@@ -17,6 +17,7 @@ final class NameTicks {
     private static final int MOST = 40, MOST_BELOW = 12; // names that are all written
     private static final double SLANT = 35;
     private static final double SHORT = 100, LONG = 220, LONGEST_WORD = 150; // pixels of a line of a name
+    private static final String BETWEEN_WORDS = "(?<=[,;(_/=-])|(?<=\\p{Ll})(?=\\p{Lu})"; // as in GossipSgd(0.1)
 
     private NameTicks() {}
 
@@ -91,7 +92,9 @@ final class NameTicks {
 
     /** The names in short lines, of which this many pixels have room for all; one line at least. */
     private static List<String> inLines(Typesetter type, List<String> names, double room) {
-        for (double width = SHORT; ; width *= 1.2) {
+        List<String> parts =
+                names.stream().map(name -> name.replaceAll(BETWEEN_WORDS, " ")).toList();
+        for (double width = Math.clamp(widestWord(type, parts), SHORT, LONG); ; width *= 1.2) {
             List<String> wrapped = wrapped(type, names, width);
             if (width >= widest(type, names)
                     || wrapped.stream().allMatch(name -> type.height(name, Theme.PIXELS) <= room)) return wrapped;
