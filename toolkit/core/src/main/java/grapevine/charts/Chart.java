@@ -344,6 +344,16 @@ public final class Chart extends EditableChart<Chart> implements Drawable {
         return export.from(Export.NOWHERE).png(layout);
     }
 
+    /** The panels of a grid in two columns and in one, for a narrow window; none if a size was chosen. */
+    List<Chart> narrower() {
+        if (grid == null || export.size() != null) return List.of();
+        return List.of(2, 1).stream()
+                .filter(columns ->
+                        columns < Math.min(grid.columns(), grid.figures().size()))
+                .map(columns -> of(new Grid(columns, grid.figures(), grid.heading(), grid.ownHeading()), export))
+                .toList();
+    }
+
     /** The still image for pages and notebooks, in few colours; drawn once. */
     synchronized String base64() {
         if (base64 == null) base64 = ScreenImages.SMALLEST.of(layout);

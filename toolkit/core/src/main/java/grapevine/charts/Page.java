@@ -1,7 +1,10 @@
 package grapevine.charts;
 
+import com.google.gson.JsonParser;
 import grapevine.charts.figure.Html;
 import grapevine.charts.internal.BundledFiles;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,6 +13,8 @@ import java.io.UncheckedIOException;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
+import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.zip.GZIPOutputStream;
 
@@ -37,7 +42,7 @@ final class Page {
      * @param library whether to include plotly.js, which takes 0.5 MB
      */
     static String part(Chart chart, boolean library) {
-        String json = chart.json()
+        String json = figures(chart)
                 .replace("<", "\\u003c")
                 .replace("\u2028", "\\u2028")
                 .replace("\u2029", "\\u2029");
@@ -50,8 +55,24 @@ final class Page {
                 + "<script>" + library(library) + "</script>\n"
                 + (json.contains("\"formulas\":[") ? "<script>" + resource("formulas.js") + "</script>\n" : "")
                 + "<script>"
-                + resource("chart.js").replace("\"CHART\"", "\"" + id + "\"").replace("\"FIGURE\"", json)
+                + resource("chart.js").replace("\"CHART\"", "\"" + id + "\"").replace("\"FIGURES\"", json)
                 + "</script>\n";
+    }
+
+    /** The chart's figure, and those for narrower windows. Their traces leave out the data that it has. */
+    private static String figures(Chart chart) {
+        String widest = chart.json();
+        StringJoiner all = new StringJoiner(",", "[", "]").add(widest);
+        for (Chart narrower : chart.narrower()) {
+            JsonNode figure = JsonNode.of(JsonParser.parseString(narrower.json())),
+                    traces = JsonNode.of(JsonParser.parseString(widest)).path("data");
+            for (int k = 0; k < traces.size(); k++)
+                if (figure.path("data").path(k) instanceof ObjectNode trace)
+                    for (String key : List.of("x", "y", "z", "text", "customdata"))
+                        if (trace.path(key).equals(traces.path(k).path(key))) trace.remove(key);
+            all.add(figure.toString());
+        }
+        return all.toString();
     }
 
     /** The still image as an element of a page. */

@@ -1,5 +1,5 @@
 (function () {
-  var figure = "FIGURE";
+  var figures = "FIGURES", figure = figures[0]; // the others have its panels in fewer columns
   // Returns what fits a drawn chart into its place. It narrows a little, then a legend at its side moves below it, and
   // at last it is scaled down. That would misplace plotly's pointer, so only its legend and buttons then take clicks.
   function fitting(place, chart) {
@@ -9,8 +9,8 @@
     var title = chart.querySelector('.gtitle'), box = title ? title.getBBox() : {x: 0, width: 0};
     var titled = box.x + box.width + 4, smallTitled = box.width * drawn.font.size / drawn.title.font.size + 12;
     var least = Math.max(titled, figure.frames ? 700 : (drawn.xaxis2 ? 0.95 : 0.85) * wide); // panels have no room to spare
-    var state = wide + ' false', last = Promise.resolve();
-    async function fit() {
+    var state = wide + ' false';
+    return async function () {
       var room = place.clientWidth, below = beside > 0 && room < Math.min(wide, least);
       if (!room) return;
       var width = Math.min(wide, Math.round(Math.max(room, below ? Math.max(smallTitled, 0.7 * (wide - beside)) : least)));
@@ -26,8 +26,7 @@
       }
       chart.style.zoom = room < width ? room / width : '';
       chart.classList.toggle('scaled', room < width);
-    }
-    return function () { last = last.then(fit); };
+    };
   }
   // plotly.js 1 has no minor ticks, so a second axis in the same place draws them.
   function minorTicks(own) {
@@ -42,25 +41,42 @@
       own.data.push({x: [null], y: [null], xaxis: x ? twin : other, yaxis: x ? other : twin, showlegend: false, hoverinfo: 'skip'});
     });
   }
+  // Draws a figure instead of what a place shows, and returns what fits it there.
+  async function draw(place, shown) {
+    var before = Array.from(place.children), chart = place.appendChild(document.createElement('div'));
+    chart.style.display = 'none';
+    var data = shown.data.map(function (trace, i) { return Object.assign({}, figure.data[i], trace); });
+    var own = JSON.parse(JSON.stringify(Object.assign({}, shown, {data: data})));
+    var formulas = (own.layout.meta || {}).formulas && window.grapevineFormulas(own);
+    minorTicks(own);
+    await window.Plotly.newPlot(chart, own);
+    chart.style.display = '';
+    // The toolbar stands above the chart, since a touch screen shows it all the time.
+    place.appendChild(document.createElement('style')).textContent = '.grapevine-chart .modebar-container { top: -24px !important }'
+        + '.grapevine-chart .scaled .draglayer * { pointer-events: none !important }';
+    if (formulas) formulas(chart);
+    before.forEach(function (old) { window.Plotly.purge(old); old.remove(); });
+    var fit;
+    return function () { return (fit = fit || fitting(place, chart))(); };
+  }
+  // The first figure whose labels would have 9 pixels in this room, or else the narrowest.
+  function chosen(room) {
+    return figures.find(function (one, i) {
+      return !room || i === figures.length - 1 || one.layout.font.size * room >= 9 * 0.95 * one.layout.width;
+    });
+  }
   function live() {
     document.querySelectorAll('.grapevine-chart[data-chart="' + "CHART" + '"]:not([data-live])').forEach(function (place) {
       place.setAttribute('data-live', 'true');
-      var still = place.firstChild, chart = document.createElement('div');
-      chart.style.display = 'none';
-      place.appendChild(chart);
-      var own = JSON.parse(JSON.stringify(figure));
-      var formulas = (own.layout.meta || {}).formulas && window.grapevineFormulas(own);
-      minorTicks(own);
-      window.Plotly.newPlot(chart, own).then(function () {
-        chart.style.display = '';
-        // The toolbar stands above the chart, since a touch screen shows it all the time.
-        place.appendChild(document.createElement('style')).textContent = '.grapevine-chart .modebar-container { top: -24px !important }'
-            + '.grapevine-chart .scaled .draglayer * { pointer-events: none !important }';
-        if (formulas) formulas(chart);
-        if (still) place.removeChild(still);
-        var fit;
-        new ResizeObserver(function () { if (place.clientWidth) (fit = fit || fitting(place, chart))(); }).observe(place);
-      });
+      var shown = chosen(place.clientWidth), last = draw(place, shown);
+      new ResizeObserver(function () {
+        last = last.then(async function (fit) {
+          if (!place.clientWidth) return fit;
+          if (shown !== chosen(place.clientWidth)) fit = await draw(place, shown = chosen(place.clientWidth));
+          await fit();
+          return fit;
+        });
+      }).observe(place);
     });
   }
   if (window.Plotly) live(); else window.addEventListener('grapevine-plotly', live, {once: true});

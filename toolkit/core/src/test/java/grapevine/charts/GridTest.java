@@ -45,6 +45,16 @@ class GridTest {
         assertEquals(1, count(slide, ">mean and range</text"));
     }
 
+    @Test
+    void aRowOnAScreenHasNarrowerFormsAndItsPageHasTheDataOnce() {
+        Chart row = Chart.row(ROUNDS, MESSAGES, ROUNDS);
+        assertEquals(
+                List.of(2 * row.width() / 3, row.width() / 3),
+                row.narrower().stream().map(Chart::width).toList());
+        assertEquals(List.of(), row.size(Size.TWO_COLUMNS).narrower());
+        assertEquals(count(row.json(), "\"y\":\\["), count(Page.part(row, false), "\"y\":\\["));
+    }
+
     private static List<String> legend(Chart chart) {
         return chart.figure().path("data").stream()
                 .filter(trace -> trace.path("showlegend").asBoolean(true))
