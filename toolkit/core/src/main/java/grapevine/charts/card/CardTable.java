@@ -3,6 +3,7 @@ package grapevine.charts.card;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -48,12 +49,28 @@ public final class CardTable {
     }
 
     public CardPart part() {
+        CardPart table = table(columns(), "display:table");
+        return new CardPart("<div style=\"overflow:auto\">" + table.html() + "</div>\n", table.text());
+    }
+
+    /** A table whose columns go on below where the card is too narrow. The cells of a row need the same height. */
+    public CardPart flowing() {
+        List<List<CardPart>> columns = columns();
+        String html = columns.stream()
+                .map(column -> table(List.of(column), "display:inline-table;vertical-align:bottom")
+                        .html())
+                .collect(Collectors.joining("", "<div>", "</div>\n"));
+        return new CardPart(html, table(columns, "").text());
+    }
+
+    private List<List<CardPart>> columns() {
         int columns = rows.stream().mapToInt(List::size).reduce(header.size(), Math::max);
-        List<List<CardPart>> laidOut =
-                IntStream.range(0, columns).mapToObj(this::column).toList();
-        StringBuilder html = new StringBuilder(
-                "<div style=\"overflow:auto\"><table style=\"margin:2px 0;width:auto;display:table;"
-                        + "border-collapse:collapse;font-size:12px;font-variant-numeric:tabular-nums;color:inherit\">\n");
+        return IntStream.range(0, columns).mapToObj(this::column).toList();
+    }
+
+    private CardPart table(List<List<CardPart>> laidOut, String display) {
+        StringBuilder html = new StringBuilder("<table style=\"margin:2px 0;width:auto;" + display
+                + ";border-collapse:collapse;font-size:12px;font-variant-numeric:tabular-nums;color:inherit\">\n");
         StringJoiner text = new StringJoiner("\n");
         for (int row = header.isEmpty() ? 1 : 0; row <= rows.size(); row++) {
             StringJoiner line = new StringJoiner("  ");
@@ -65,7 +82,7 @@ public final class CardTable {
             html.append("</tr>\n");
             if (!line.toString().isBlank()) text.add(line.toString().stripTrailing());
         }
-        return new CardPart(html + "</table></div>\n", text.toString());
+        return new CardPart(html + "</table>", text.toString());
     }
 
     /** The name and the cells of a column, with texts of one width. */

@@ -11,11 +11,13 @@ import grapevine.core.Classifier;
 import grapevine.data.Dataset;
 import grapevine.metrics.ClassificationReport;
 import grapevine.simulation.Simulation;
+import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A client's recall for each class, with the classes marked of which it has no training example. */
 final class RecallSection {
@@ -52,9 +54,10 @@ final class RecallSection {
                 .filter(c -> !Double.isNaN(recall.applyAsDouble(c)))
                 .boxed()
                 .toList();
-        CardTable table = new CardTable();
+        List<CardPart> tables = new ArrayList<>();
         for (int from = 0; from < Math.min(MOST, tested.size()); from += IN_A_ROW) {
             List<Integer> some = tested.subList(from, Math.min(tested.size(), from + IN_A_ROW));
+            CardTable table = new CardTable();
             table.row(
                     "",
                     some.stream()
@@ -65,10 +68,13 @@ final class RecallSection {
                     .centred()
                     .bold()));
             data.filter(images -> ExampleImages.fit(images.shape()))
-                    .ifPresent(images -> table.row(
-                            "",
-                            some.stream()
-                                    .map(c -> example(images, report.classes().get(c)))));
+                    .ifPresent(images -> table.row(Stream.concat(
+                                    Stream.of(CardCell.EMPTY),
+                                    some.stream()
+                                            .map(c -> example(
+                                                    images, report.classes().get(c))))
+                            .map(cell -> cell.styled("height:44px"))
+                            .toList()));
             table.row("class", some.stream().map(c -> CardCell.words(
                             Labels.shortened(report.classes().get(c), 12))
                     .centred()));
@@ -76,13 +82,14 @@ final class RecallSection {
                             ? CardCell.words("none").shaded(-0.8).bold()
                             : CardCell.words(Quantity.number(own[c])))
                     .centred()));
+            tables.add(table.flowing());
         }
         DoubleSummaryStatistics unseen = tested.stream()
                 .filter(c -> own[c] == 0)
                 .mapToDouble(recall::applyAsDouble)
                 .summaryStatistics();
         return CardPart.column(List.of(
-                table.part(),
+                CardPart.column(tables),
                 CardPart.note(
                         tested.size() > MOST
                                 ? "These are the first " + MOST + " classes; scores(client) has all."
