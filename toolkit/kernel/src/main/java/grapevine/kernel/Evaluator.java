@@ -15,6 +15,7 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import jdk.jshell.DeclarationSnippet;
 import jdk.jshell.JShell;
@@ -141,6 +142,11 @@ final class Evaluator {
     /** Does this every few milliseconds on the thread that waits for a cell. */
     void meanwhile(Runnable task) {
         thread.meanwhile(task);
+    }
+
+    /** As {@link UserThread#runUntil}. */
+    void runUntil(BooleanSupplier obsolete, Runnable code) {
+        thread.runUntil(obsolete, code);
     }
 
     /** Interrupts the running cell; does nothing between cells. */

@@ -4,6 +4,7 @@ import grapevine.kernel.internal.jshell.Lane;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
 
 /**
  * The thread on which the user's code runs. All cells share it, so a thread-local set in one is there in the next.
@@ -37,6 +38,7 @@ final class UserThread {
     private long remindedAt;
     private int interrupts;
     private long graceFrom;
+    private BooleanSupplier obsolete = () -> false;
     private volatile Runnable meanwhile = () -> {};
     private volatile ClassLoader loader = ClassLoader.getSystemClassLoader();
 
@@ -65,6 +67,7 @@ final class UserThread {
         undelivered = false;
         cellInterrupted = false;
         timedOut = false;
+        obsolete = () -> false;
         cancellation.begin(lane().thread);
     }
 
@@ -83,6 +86,49 @@ final class UserThread {
         cellInterrupted = true;
         undelivered = true;
         deliver();
+    }
+
+    /**
+     * Runs a part of the running code, and interrupts only that part once it is obsolete. What the part throws then is
+     * dropped. Its thread is never left behind for this, since nobody has asked for that.
+     *
+     * @param condition is asked on the thread that waits for the code
+     */
+    void runUntil(BooleanSupplier condition, Runnable part) {
+        BooleanSupplier outer = watch(condition);
+        try {
+            part.run();
+        } catch (RuntimeException | Error failure) {
+            if (!isAbandoned()) throw failure;
+        } finally {
+            resume(outer);
+        }
+    }
+
+    /** A part within another one is left to that one's condition too, which is asked again afterwards. */
+    private synchronized BooleanSupplier watch(BooleanSupplier condition) {
+        BooleanSupplier outer = obsolete;
+        if (isCurrent()) obsolete = () -> outer.getAsBoolean() || condition.getAsBoolean();
+        return outer;
+    }
+
+    private synchronized void abandonIfObsolete() {
+        if (interruptedAt != 0 || !obsolete.getAsBoolean()) return;
+        undelivered = true;
+        deliver();
+    }
+
+    private synchronized boolean isAbandoned() {
+        return isCurrent() && interruptedAt != 0 && !cellInterrupted;
+    }
+
+    private synchronized void resume(BooleanSupplier outer) {
+        if (isCurrent()) obsolete = outer;
+        if (!isAbandoned()) return;
+        interruptedAt = 0;
+        interrupts = 0;
+        Thread.interrupted();
+        cancellation.begin(lane.thread);
     }
 
     /** Passes an interrupt on; one that comes while a statement is compiled has to wait until it runs. */
@@ -160,6 +206,7 @@ final class UserThread {
             if (overdue()) return true;
             remind();
             meanwhile.run();
+            abandonIfObsolete();
         } catch (OutOfMemoryError e) {
             Thread.yield(); // the cell has filled the heap and gets this error itself
         }
@@ -173,6 +220,7 @@ final class UserThread {
 
     /** Whether the code must be stopped; after it has initialised a class, it gets another full grace period. */
     private synchronized boolean overdue() {
+        if (!cellInterrupted) return false;
         if (interrupts < FEWEST_INTERRUPTS || age(graceFrom) < TimeLimits.nanos(GRACE.toNanos())) return false;
         boolean initialises = initialises(lane.thread.getStackTrace());
         if (initialises) graceFrom = System.nanoTime();

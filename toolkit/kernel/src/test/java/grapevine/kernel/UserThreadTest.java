@@ -39,6 +39,37 @@ class UserThreadTest {
         assertFalse(thread.interrupted());
     }
 
+    private static void failWhenInterrupted() {
+        while (!Thread.currentThread().isInterrupted()) LockSupport.park();
+        throw new IllegalStateException("interrupted");
+    }
+
+    @Test
+    void anObsoletePartEndsAndItsCellGoesOn() throws Throwable {
+        thread.begin();
+        assertEquals(1, thread.call(() -> {
+            thread.runUntil(() -> true, UserThreadTest::failWhenInterrupted);
+            Thread.sleep(100); // in which a reminder of the interrupt would come
+            return 1;
+        }));
+        assertFalse(thread.interrupted());
+    }
+
+    @Test
+    void anInterruptDuringAnObsoletePartEndsItsCell() {
+        thread.begin();
+        Runnable part = () -> {
+            thread.interrupt();
+            failWhenInterrupted();
+        };
+        assertThrows(
+                IllegalStateException.class,
+                () -> thread.call(() -> {
+                    thread.runUntil(() -> true, part);
+                    return 1;
+                }));
+    }
+
     /** The waiting thread sleeps, as all threads do in a long collection of garbage. */
     @Test
     @Tag("slow")
