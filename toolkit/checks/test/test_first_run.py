@@ -36,7 +36,7 @@ class FirstRunTest(ProjectTest):
     def setUp(self):
         super().setUp()
         shutil.copy(ROOT / "lab", self.root)
-        for folder in "toolkit/kernel/src/lab", "toolkit/kernel/src/wheel/kernelspec":
+        for folder in "toolkit/kernel/src/lab", "toolkit/kernel/src/wheel/kernelspec", "toolkit/kernel/src/wheel/labextension":
             shutil.copytree(ROOT / folder, self.root / folder)
         script = "toolkit/kernel/src/lab/kernel.sh"
         self.write(script, (ROOT / script).read_text("utf-8") + NO_OTHER_SOURCES)

@@ -156,6 +156,10 @@ write_kernels() { # sets settings, that folder, and common_arguments, the file t
   mkdir -p "$settings/nbconvert/templates/script" # JupyterLab's export as a script
   write "$settings/nbconvert/templates/script/script.j2" <"$root/toolkit/kernel/src/wheel/grapevine_kernel/script.j2"
   write "$settings/kernels/grapevine/logo-svg.svg" <"$root/toolkit/kernel/src/wheel/kernelspec/logo-svg.svg"
+  mkdir -p "$settings/labextensions/grapevine/static"
+  for file in package.json static/outputs.js; do
+    write "$settings/labextensions/grapevine/$file" <"$root/toolkit/kernel/src/wheel/labextension/$file"
+  done
 }
 
 copy_latest_settings() { # to fixed places: for kernels that releases up to 0.4.0 installed, and for JUPYTER_PATH=build/jupyter

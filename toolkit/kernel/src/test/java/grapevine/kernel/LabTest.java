@@ -163,6 +163,8 @@ class LabTest {
             Files.createFile(file("toolkit/" + module + "/target/lib/a.jar"));
         Files.createFile(file("toolkit/kernel/src/wheel/kernelspec/logo-svg.svg"));
         Files.createFile(file("toolkit/kernel/src/wheel/grapevine_kernel/script.j2"));
+        Files.createFile(file("toolkit/kernel/src/wheel/labextension/package.json"));
+        Files.createFile(file("toolkit/kernel/src/wheel/labextension/static/outputs.js"));
         Files.createFile(file("build/built"));
         program("javac", "");
         program(
