@@ -24,7 +24,7 @@ import java.util.List;
  *
  * <pre>{@code
  *   var playground = Experiment.ring(8).data("spirals").play();
- *   Run run = playground.run();          // in a later cell: what was played, to chart, save or continue
+ *   Run played = playground.run();       // in a later cell: what was played, to chart, save or continue
  * }</pre>
  *
  * <p>Code can play too: {@code playground.step(100).choose("attack", "SignFlip").step(50)}. A change of the graph, the
@@ -50,7 +50,7 @@ public final class Playground implements AutoCloseable, Drawable {
         return Run.of(session.run()).fork(e -> e);
     }
 
-    /** The lines of Java that repeat what was played, bit for bit: {@code run} is the last curve. */
+    /** The lines of Java that repeat what was played, bit for bit: {@code played} is the last curve. */
     public String code() {
         return session.code();
     }

@@ -40,6 +40,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -54,6 +55,7 @@ final class PlayControls {
     static final String PARTITION = "network partition";
 
     private static final String RATE = "learningRate", NONE = "none";
+    private static final Set<String> PLAINEST = Set.of(NONE, "0", "complete", "GossipSgd");
     private static final int FOR_GOOD = 1_000_000_000; // the round at which a network partition would end
     private static final int MOST_ATTACKERS = 8; // positions of the slider
     private static final int MOST_TOLERATED = 4; // attackers for which the menu has a trimmed mean and Krum
@@ -83,6 +85,13 @@ final class PlayControls {
 
         String label(Setup setup) {
             return index(setup) < 0 ? "" : options.get(index(setup)).label();
+        }
+
+        /** The option that goes with the most others, if the control has such a one. */
+        Optional<Option> plainest() {
+            return options.stream()
+                    .filter(option -> PLAINEST.contains(option.label()))
+                    .findFirst();
         }
 
         List<String> labels() {

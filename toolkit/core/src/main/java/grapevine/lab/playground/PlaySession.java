@@ -1,5 +1,6 @@
 package grapevine.lab.playground;
 
+import grapevine.base.Change;
 import grapevine.base.files.FileLabels;
 import grapevine.charts.play.ClientLayout;
 import grapevine.charts.play.PlayFrame;
@@ -13,6 +14,7 @@ import grapevine.core.measures.MetricTable;
 import grapevine.lab.live.LiveRun;
 import grapevine.lab.playground.PlayControls.Control;
 import grapevine.lab.playground.PlayControls.Effect;
+import grapevine.lab.playground.PlayControls.Option;
 import grapevine.lab.setup.FromData;
 import grapevine.lab.setup.Setup;
 import grapevine.tasks.Agreement;
@@ -132,16 +134,19 @@ public final class PlaySession implements Playable {
     }
 
     private void attempt(Control control, int index) {
+        Option option = control.options().get(index);
         try {
-            if (control.effect() == Effect.RESTARTS) {
-                restart(control.options().get(index).change().apply(atStart(run.setup()), 0), false);
-            } else if (round() == 0) {
-                restart(control.options().get(index).change().apply(run.setup(), 0), false);
-            } else fork(control.options().get(index).change().apply(run.setup(), network.now()));
+            boolean anew = control.effect() == Effect.RESTARTS || round() == 0;
+            Setup setup = option.change().apply(anew ? atStart(run.setup()) : run.setup(), anew ? 0 : network.now());
+            if (anew) restart(run.restart(setup, notes::add).tried(), false);
+            else fork(forked().fork(setup, notes::add).tried());
         } catch (RuntimeException refused) {
             failure = refused;
+            Optional<String> conflict = refused instanceof IllegalArgumentException
+                    ? new ControlConflict(run, atStart(run.setup()), option).words(controls, control)
+                    : Optional.empty();
             notes.clear();
-            notes.add(control.name() + " stays " + control.label(run.setup()) + ": " + words(refused));
+            notes.add(control.name() + " stays " + control.label(run.setup()) + ": " + conflict.orElse(words(refused)));
         }
     }
 
@@ -155,23 +160,32 @@ public final class PlaySession implements Playable {
     }
 
     /** Begins a new curve, beside the old one if that has any rounds. */
-    private void restart(Setup setup, boolean diverged) {
-        PlayedRun start = run.restart(setup, notes::add);
+    private void restart(PlayedRun start, boolean diverged) {
         PlayNetwork view = view(start, null);
-        if (round() > 0 || diverged) keepCurve(diverged);
+        if (round() > 0) keepCurve(diverged);
         begin(start, view);
     }
 
+    /** Keeps no curve twice. One that has failed makes room before any that has not. */
     private void keepCurve(boolean diverged) {
-        String name = name() + (diverged ? ", failed" : "");
-        earlier.add(
-                new Earlier(new PlayFrame.Curve(name, number++, curve, diverged), FileLabels.withFolders(run::code)));
-        if (earlier.size() > EARLIER) earlier.remove(0);
+        String name = name() + (diverged ? ", failed" : ""), code = FileLabels.withFolders(run::code);
+        if (earlier.stream().anyMatch(old -> old.code().equals(code))) return;
+        if (earlier.size() == EARLIER)
+            earlier.remove(earlier.stream()
+                    .filter(old -> old.curve().diverged())
+                    .findFirst()
+                    .orElse(earlier.getFirst()));
+        earlier.add(new Earlier(new PlayFrame.Curve(name, number++, curve, diverged), code));
     }
 
-    private void fork(Setup setup) {
-        boolean again = beforeChange != null && beforeChange.simulation().round() == round();
-        PlayedRun parent = again ? beforeChange : run, next = parent.fork(setup, notes::add);
+    /** The run that a change forks from, so that changes in the same round make one fork. */
+    private PlayedRun forked() {
+        return beforeChange != null && beforeChange.simulation().round() == round() ? beforeChange : run;
+    }
+
+    private void fork(PlayedRun next) {
+        PlayedRun parent = forked();
+        boolean again = !parent.equals(run);
         PlayNetwork view = view(next, network);
         if (!again) networkBeforeChange = network;
         network = view;
@@ -179,7 +193,7 @@ public final class PlaySession implements Playable {
         else if (beforeChange != null) beforeChange.close();
         beforeChange = parent;
         run = next;
-        curve.mark(changes(parent.setup(), setup, controls.stream()));
+        curve.mark(changes(parent.setup(), next.setup(), controls.stream()));
     }
 
     /** Such as {@code attack: SignFlip}; a control that has just begun to apply is not named. */
@@ -228,7 +242,7 @@ public final class PlaySession implements Playable {
         beginAction();
         if (failed instanceof NotFinite) curve.add(run.simulation().latest()); // the last finite round
         String change = beforeChange == null ? "" : changes(beforeChange.setup(), run.setup(), controls.stream());
-        if (beforeChange == null) restart(atStart(run.setup()), true);
+        if (beforeChange == null) restart(run.restart(atStart(run.setup()), notes::add), true);
         else {
             keepCurve(true);
             run.close();
@@ -253,7 +267,7 @@ public final class PlaySession implements Playable {
     @Override
     public synchronized void reset() {
         beginAction();
-        restart(atStart(run.setup()), false);
+        restart(run.restart(atStart(run.setup()), notes::add), false);
         earlier.clear();
         number = 0;
     }
@@ -269,10 +283,23 @@ public final class PlaySession implements Playable {
         requireOpen();
         curve.add(run.simulation().latest()); // after an interrupt
         Stream<PlayFrame.Curve> now = Stream.of(new PlayFrame.Curve(name(), number, curve, false));
+        List<PlayFrame.Curve> all =
+                Stream.concat(earlier.stream().map(Earlier::curve), now).toList();
         return new PlayFrame(
                 network.state(metric),
                 metric,
-                Stream.concat(earlier.stream().map(Earlier::curve), now).toList());
+                all.stream().map(one -> distinct(one, all)).toList());
+    }
+
+    /** Curves that began alike are told apart by their variables in the code. */
+    private PlayFrame.Curve distinct(PlayFrame.Curve one, List<PlayFrame.Curve> all) {
+        if (all.stream().filter(other -> other.name().equals(one.name())).count() == 1) return one;
+        return Change.of(one, PlayFrame.Curve::name).to(variable(one.number()) + ": " + one.name());
+    }
+
+    /** Not {@code run}, which most notebooks have already, and which pasted code would replace. */
+    private String variable(int ofCurve) {
+        return "played" + (ofCurve == number ? "" : ofCurve + 1);
     }
 
     @Override
@@ -284,8 +311,8 @@ public final class PlaySession implements Playable {
     public synchronized String code() {
         if (lastCode != null) return lastCode;
         StringBuilder code = new StringBuilder(ownCode.preamble());
-        for (Earlier old : earlier) code.append("var run" + (old.curve().number() + 1) + " = " + old.code() + ";\n");
-        return code + "var run = " + FileLabels.withFolders(run::code) + ";";
+        for (Earlier old : earlier) code.append("var " + variable(old.curve().number()) + " = " + old.code() + ";\n");
+        return code + "var " + variable(number) + " = " + FileLabels.withFolders(run::code) + ";";
     }
 
     @Override

@@ -1,5 +1,6 @@
 package grapevine.lab.playground;
 
+import grapevine.core.arrays.NotFinite;
 import grapevine.lab.cards.RoundCard;
 import grapevine.lab.experiments.ChoiceCheck;
 import grapevine.lab.experiments.ExperimentSettings;
@@ -44,6 +45,22 @@ public record PlayedRun(LiveRun run, Setup own) {
 
     PlayedRun fork(Setup setup, Consumer<String> notes) {
         return new PlayedRun(run.fork(any -> ExperimentSettings.of(setup), notes, notes), own);
+    }
+
+    /**
+     * This run, if a copy can do its next round: only a round shows that some settings do not go together. Otherwise it
+     * is closed, and the round's error is thrown.
+     */
+    PlayedRun tried() {
+        try (LiveRun copy = run.fork(same -> same, note -> {}, warning -> {})) {
+            copy.stepUnnoticed();
+            return this;
+        } catch (NotFinite diverges) {
+            return this; // that is something to watch
+        } catch (RuntimeException | Error refused) {
+            close();
+            throw refused;
+        }
     }
 
     /** The calls that make it. */
