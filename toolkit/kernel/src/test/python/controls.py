@@ -8,8 +8,8 @@ import time
 
 from effort import long
 
-PICTURE = "document.querySelector('.grapevine-animation svg')"
-STILL = ".jp-OutputArea img[src^='data:image/png']"
+PICTURE = "document.querySelector('.grapevine-animation [role=img]')"
+STILL = ".jp-OutputArea [role=img]:has(img[src^='data:image/png'])"
 SAYS = f"({PICTURE}?.ariaLabel ?? '')"
 ROUND = rf"Number({SAYS}.match(/Round (\d+)/)?.[1])"
 ACCURACY = rf"Number({SAYS}.match(/accuracy ([\d.]+)/)?.[1])"
@@ -43,6 +43,17 @@ var frame = ((grapevine.lab.playground.PlaySession) session.invoke(playground)).
 var png = frame.getClass().getDeclaredMethod("png", int.class);
 png.setAccessible(true);
 for (int dots : List.of(1, 2)) Files.write(Path.of("frame-" + dots + ".png"), (byte[]) png.invoke(frame, dots));"""
+
+# The pixels of the smallest text that is drawn in an output.
+SMALLEST = """Math.min(...[...document.querySelectorAll('.jp-OutputArea svg text')].filter(text => text.getBBox().width)
+  .map(text => [parseFloat(getComputedStyle(text).fontSize), text.getBoundingClientRect(), text.getBBox()])
+  .map(([size, seen, own]) => size * Math.hypot(seen.width, seen.height) / Math.hypot(own.width, own.height)))"""
+
+# As on a busy machine, JupyterLab's widgets look for their models again only when their time for that is over.
+LATE_TIMERS = """() => {
+  const usual = setTimeout;
+  window.setTimeout = (task, ms, ...rest) => usual(task, ms == 100 && new Error().stack.includes('get_model') ? 5000 : ms, ...rest);
+}"""
 
 MEGABYTES = """System.gc();
 System.out.println((Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory()) / 1e6 + " "
@@ -113,7 +124,7 @@ class ControlTests:
         self.picture("playground")
         code = self.page.inner_text(".grapevine-code")
         self.assertRegex(code, r"(?s)attack\(1, new GaussianNoise\(\)\).*consensus\(new CoordinateMedian\(\)\)")
-        same = self.run_cell(2, code + '\n"same models: " + Arrays.deepEquals(run.models(), playground.run().models())')
+        same = self.run_cell(2, code + '\n"same models: " + Arrays.deepEquals(played.models(), playground.run().models())')
         self.assertIn("same models: true", same)
         _, label, still = self.saved_outputs()
         self.assertEqual(code, "".join(label["text/plain"]))
@@ -200,6 +211,7 @@ class ControlTests:
             "all.stream().map(Playground::hasChart).toList()")
         self.run_cell(0)
         self.choose("data", "moons")
+        self.page.wait_for_selector(".grapevine-code:has-text('moons')")  # or the next change would end this call
         self.page.get_by_label("skew", exact=True).press("Space")
         self.page.wait_for_selector(""".grapevine-code:has-text('"moons")).dirichlet(0.1)')""")
         self.press("Step")
@@ -207,26 +219,89 @@ class ControlTests:
         self.assertIn("[false, false, true]", self.run_cell(1))
 
     @long
-    def test_after_a_reload_a_playground_plays_on_and_without_its_kernel_it_is_a_picture(self):
-        self.start_playing(NUMBERS, 'interact("n", List.of(1, 2), n -> "result " + n)')
+    def test_what_is_played_after_a_reload_is_saved_and_without_its_kernel_it_is_a_picture(self):
+        self.start_playing(NUMBERS, 'interact("n", List.of(1, 2), n -> { if (n > 1) display(n); return "result " + n; })')
         self.run_cell(1)
         self.pause()
         self.saved_outputs()
         played = self.page.evaluate(ROUND)
         self.page.reload()
+        self.choose("attack", "SignFlip")
         self.press("Play")
         self.until(f"{ROUND} > {played}")
         self.pause()
         self.page.get_by_role("slider", name="n", exact=True).press("ArrowRight")
-        self.page.wait_for_selector("text=This page was reloaded")
-        self.saved_outputs()
+        self.page.wait_for_selector("text=result 2")
+        self.assertNotIn("reloaded", self.page.inner_text(".jp-Notebook"))
+        self.assertEqual(["n: 2", "2", "result 2"], ["".join(output["text/plain"]) for output in self.saved_outputs(1)[1:]])
+        code, picture = self.page.inner_text(".grapevine-code"), self.page.evaluate(SAYS)
+        self.assertIn("SignFlip", code)
         self.end_kernel()
         self.page.reload()
-        self.page.locator(STILL).wait_for()
-        self.page.wait_for_selector(f"pre:has-text('.run({played});')")
+        self.assertEqual(picture, self.page.locator(STILL).get_attribute("aria-label"))
+        self.assertEqual(code, self.page.inner_text("pre[class$=-saved]"))
         time.sleep(5)  # in which JupyterLab gives up looking for the widgets
         self.assertNotRegex(self.page.inner_text(".jp-Notebook"), "Error displaying|Loading widget")
+        self.assertIn("Run this cell", self.page.evaluate("getComputedStyle(document.querySelector('pre[class$=-saved]'), '::before').content"))
+        self.addCleanup(self.switch_theme, "JupyterLab Light")
+        self.switch_theme("JupyterLab Dark")
         self.picture("playground-saved")
+        self.assert_in_theme(".jp-OutputArea [role=img]", "JupyterLab Dark")
+
+    @long
+    def test_a_notebook_that_is_closed_and_opened_again_plays_on_and_saves_that(self):
+        self.open_cells(NUMBERS)
+        self.run_cell(0)
+        self.addCleanup(self.page.goto, "about:blank")
+        self.addCleanup(self.end_kernel)
+        for rounds in range(1, 4):
+            if rounds == 2:
+                self.page.evaluate(LATE_TIMERS)
+            self.press("Step")
+            self.until(f"{ROUND} == {rounds}")
+            self.page.wait_for_selector(f"{STILL}[aria-label^='Round {rounds}:']", state="attached")
+            self.assertIn(f".run({rounds});", "".join(self.saved_outputs()[1]["text/plain"]))
+            self.page.evaluate("window.jupyterapp.shell.currentWidget.close()")
+            self.page.wait_for_selector(".grapevine-controls", state="detached")
+            self.page.evaluate("async path => { await window.jupyterapp.commands.execute('docmanager:open', {path}) }",
+                               f"{self._testMethodName}.ipynb")
+        self.until(f"{ROUND} == 3")
+
+    @long
+    def test_a_newer_value_of_a_slider_ends_the_older_computation(self):
+        self.open_cells("""interact("n", List.of(1000000, 5, 1000001, 20, -1, 7), n -> {
+            if (n < 0) System.out.println("spinning");
+            while (n < 0) {}
+            return Experiment.ring(4).data("rings").run(n);
+        });
+        System.out.println("the cell went on");""", "6 * 7")
+        self.page.locator(".jp-CodeCell .cm-content").first.click()
+        self.page.keyboard.press("Shift+Enter")
+        for seen in "/1,?000,?000", "round 5/5", "/1,?000,?001", "round 20/20", "spinning", "round 7/7":
+            self.page.locator(".jp-OutputArea").first.filter(has_text=re.compile(seen)).wait_for()
+            if seen != "round 7/7":
+                self.page.get_by_role("slider", name="n", exact=True).press("ArrowRight")
+        self.assertRegex(self.run_cell(1), "42$")
+        shown = self.page.inner_text(".jp-OutputArea")
+        self.assertIn("the cell went on", shown)
+        self.assertNotRegex(shown, "nterrupted|spinning")
+
+    @long
+    def test_in_a_narrow_window_labels_are_readable_and_a_card_shows_all_classes(self):
+        self.addCleanup(self.page.set_viewport_size, self.page.viewport_size)
+        self.open_cells(BLOBS, "var run = Experiment.ring(8).dirichlet(0.1).run(3); run.inspect(0)",
+                        'Chart.row(run.chart("accuracy", "bytes"), run.chart("loss"))')
+        self.run_cells(3)
+        self.assert_live(1)
+        drawn = "document.querySelector('.js-plotly-plot').data.map(trace => trace.y)"
+        wide = self.page.evaluate(drawn)
+        self.page.set_viewport_size({"width": 900, "height": 1000})
+        self.assertTrue(self.page.locator(".jp-FileBrowser").is_visible())
+        self.until(f"{SMALLEST} > 9.5 && document.querySelectorAll('.js-plotly-plot').length == 1")
+        self.assertEqual(wide, self.page.evaluate(drawn))
+        card = self.page.locator(".grapevine-card").bounding_box()
+        digits = [image.bounding_box() for image in self.page.locator(".grapevine-card img").all()]
+        self.assertEqual([True] * 10, [box["x"] + box["width"] < card["x"] + card["width"] for box in digits])
 
     @long
     def test_ten_minutes_of_play_leak_no_memory(self):

@@ -46,7 +46,7 @@ class OtherFrontEndTests:
         playground.get_by_role("button", name="Reset", exact=True).click()
         playground.locator(".grapevine-code", has_text=".run(0)").wait_for()
         for cell in chart, film, menu, playground:
-            self.assertEqual(1, cell.locator(":is(img, .js-plotly-plot, .grapevine-animation svg):visible").count())
+            self.assertEqual(1, cell.locator(":is(img, .js-plotly-plot, .grapevine-animation [role=img]):visible").count())
         self.assertEqual([0, 1], [cell.locator("pre:visible").count() for cell in (menu, playground)])
 
     def test_without_jupyterlabs_page_outputs_appear_once_and_stay_live(self):

@@ -177,14 +177,14 @@ def controls(driver):
         return {"reply": driver.reply(request), "outputs": driver.outputs(request)}
 
     def move(slider, index):
-        """The outputs belong to the cell, not to this request."""
+        """The outputs belong to the cell, not to this request. The kernel is idle twice: when it has read it, and at the end."""
         request = driver.send("comm_msg", {"comm_id": slider, "data": {"method": "update", "state": {"index": index}}})
-        found = []
-        while True:
+        found, idle = [], 0
+        while idle < 2:
             message = driver.client.get_iopub_msg(timeout=PATIENCE)
-            if message["parent_header"].get("msg_id") == request and message["content"].get("execution_state") == "idle":
-                return {"outputs": found}
+            idle += message["parent_header"].get("msg_id") == request and message["content"].get("execution_state") == "idle"
             found.append({"type": message["msg_type"], **message["content"]})
+        return {"outputs": found}
 
     code = ('interact("<n>", List.of(2, 3, 0, 1), n -> { System.out.println("of " + n); int first = 6 / n;\n'
             'for (int k = 1; k < n; k++) display(n); return first; });')

@@ -125,7 +125,7 @@ public class PlaygroundTest {
             playground.choose("graph", "ring").step(2);
             assertArrayEquals(typed.models(), playground.run().models());
             assertEquals(
-                    "var run = " + POINTS + ".run(7)\n    .fork(e -> e.attack(1, new GaussianNoise())).run(4)\n"
+                    "var played = " + POINTS + ".run(7)\n    .fork(e -> e.attack(1, new GaussianNoise())).run(4)\n"
                             + "    .fork(e -> e.learningRate(0.3).consensus(new CoordinateMedian())).run(3);",
                     playground.code());
         }
@@ -137,7 +137,7 @@ public class PlaygroundTest {
         Run run = playground.run();
         playground.step(5).close();
         assertEquals(3, run.run(1).rounds());
-        assertEquals("var run = " + NUMBERS + ".run(7);", playground.code());
+        assertEquals("var played = " + NUMBERS + ".run(7);", playground.code());
         assertTrue(assertThrows(IllegalStateException.class, playground::run)
                 .getMessage()
                 .startsWith("a playground needs to be open"));
@@ -166,7 +166,7 @@ public class PlaygroundTest {
                     click(playground, new Random(seed));
                     String shared = Shared.class.getCanonicalName();
                     cells.run("{ var yourExperiment = " + shared + ".EXPERIMENT.get();\n" + playground.code() + "\n"
-                            + shared + ".MODELS.set(run.models()); }");
+                            + shared + ".MODELS.set(played.models()); }");
                     assertArrayEquals(playground.run().models(), Shared.MODELS.get(), playground.code());
                 }
             }
@@ -207,8 +207,9 @@ public class PlaygroundTest {
                             .toList());
             Experiment second = POINTS.klAdam().shards(1).availability(a -> a.split(0, 1_000_000_000, 0));
             assertArrayEquals(second.run(2).models(), playground.run().models());
-            assertTrue(playground.code().startsWith("var run1 = " + POINTS + ".run(3)"));
-            assertEquals("var run = " + second + ".run(0);", playground.reset().code());
+            assertTrue(playground.code().startsWith("var played1 = " + POINTS + ".run(3)"));
+            assertEquals(
+                    "var played = " + second + ".run(0);", playground.reset().code());
         }
     }
 
@@ -235,6 +236,66 @@ public class PlaygroundTest {
             assertThrows(IllegalArgumentException.class, () -> playground.choose("colour", "red"));
             assertThrows(IllegalArgumentException.class, () -> playground.choose("attackers", 2));
             assertThrows(IllegalArgumentException.class, () -> playground.step(-1));
+        }
+    }
+
+    @Test
+    void aChoiceThatCannotDoARoundIsRefusedWithTheControlInItsWay() {
+        try (Playground playground = POINTS.play()) {
+            assertEquals(
+                    "defence stays none: Krum(1) does not work with graph \"ring\". It works with graph \"complete\".",
+                    assertThrows(IllegalArgumentException.class, () -> playground.choose("defence", "Krum(1)"))
+                            .getMessage());
+            playground.step(2).choose("attack", "SignFlip").choose("defence", "CoordinateMedian");
+            String played = playground.step(1).code();
+            assertEquals(
+                    "algorithm stays GossipSgd: KlAdam does not work with defence \"CoordinateMedian\". It works with"
+                            + " defence \"none\".",
+                    assertThrows(IllegalArgumentException.class, () -> playground.choose("algorithm", "KlAdam"))
+                            .getMessage());
+            assertEquals(played, playground.code());
+            playground.choose("defence", "none").choose("algorithm", "KlAdam").step(1);
+            assertEquals(
+                    "defence stays none: TrimmedMean(1) does not work with algorithm \"KlAdam\". It works with"
+                            + " algorithm \"GossipSgd\".",
+                    assertThrows(IllegalArgumentException.class, () -> playground.choose("defence", "TrimmedMean(1)"))
+                            .getMessage());
+            playground.choose("dropped messages", 0.2);
+            assertEquals(
+                    "algorithm stays KlAdam: LocalOnly does not work with dropped messages \"0.2\" and attack \"SignFlip\"."
+                            + " It works with dropped messages \"0\" and attack \"none\".",
+                    assertThrows(IllegalArgumentException.class, () -> playground.choose("algorithm", "LocalOnly"))
+                            .getMessage());
+        }
+    }
+
+    @Test
+    void failedCurvesPushOutNoCurveThatWasPlayed() {
+        try (Playground playground = PARABOLA.algorithm(new Fragile()).play()) {
+            playground.choose("algorithm", "GossipSgd").step(4).choose("algorithm", "PlaygroundTest.Fragile");
+            for (int play = 0; play < 4; play++) assertThrows(IllegalStateException.class, () -> playground.step(5));
+            assertEquals(3, frame(playground).curves().size(), "the played one, the failed one, and the new one");
+            for (String graph : List.of("star", "directedRing", "ring"))
+                assertThrows(
+                        IllegalStateException.class,
+                        () -> playground.choose("graph", graph).step(5));
+            assertTrue(playground.code().startsWith("var played1 = " + PARABOLA + ".run(4);"), playground.code());
+        }
+    }
+
+    @Test
+    void theLegendCutsNoNameAndHasNoneTwice() {
+        try (Playground playground = POINTS.play()) {
+            playground.choose("graph", "complete").choose("attack", "GaussianNoise");
+            playground.choose("defence", "GeometricMedian").step(1);
+            playground.choose("label skew", "Shards(1)").step(1).choose("label skew", "none");
+            String legend = frame(playground).svg().replaceAll("<[^>]*>", " ").replaceAll(" +", " ");
+            String others = ", graph: complete, attack: GaussianNoise, defence: GeometricMedian ";
+            assertTrue(
+                    legend.endsWith("played1: GossipSgd, iid" + others + "GossipSgd, Shards(1)" + others
+                            + "played: GossipSgd, iid" + others),
+                    legend);
+            assertTrue(frame(playground).svg().matches("(?s).*viewBox=\"0 0 480 4[1-9]\\d\".*"), "it grows for them");
         }
     }
 
@@ -295,7 +356,7 @@ public class PlaygroundTest {
                 assertNotNull(clients.get(i).regions());
             }
             assertTrue(frame(playground).overlay().contains(">&lt;b&gt;</text>"));
-            assertTrue(playground.code().endsWith("printed.\nvar run = yourExperiment.run(0);"), playground.code());
+            assertTrue(playground.code().endsWith("printed.\nvar played = yourExperiment.run(0);"), playground.code());
         }
     }
 

@@ -50,7 +50,7 @@ public final class Notebook implements Extension {
         Outlet outlet = outlet(kernel);
         Session session = new Session(outlet, "static".equals(still));
         boolean none = "none".equals(still);
-        PlayHost playgrounds = new PlayHost(kernel, outlet::cell, none || "static".equals(still));
+        PlayHost playgrounds = new PlayHost(kernel, outlet::cell, none || "static".equals(still), DarkTheme::around);
         PlayScreen.showIn(playgrounds);
         session.leaveOut(playgrounds::isShowing);
         if (!none) register(kernel.getRenderer(), session);

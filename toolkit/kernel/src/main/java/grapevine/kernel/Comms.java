@@ -49,6 +49,7 @@ final class Comms {
         CellReply attached = io.attach(reply);
         kernel.getCommManager().setMessageContext(message);
         kernel.panels().beginComm(message);
+        evaluator.meanwhile(kernel.channels()::arrived);
         try {
             Optional<Failure> failure = evaluator.run(() -> handler.handle(reply, message));
             failure.ifPresent(f -> System.err.println(f.plain()));

@@ -5,7 +5,6 @@ import grapevine.kernel.internal.jshell.UnresolvedMagics;
 import grapevine.kernel.internal.protocol.CellIO;
 import grapevine.kernel.internal.protocol.Channels;
 import grapevine.kernel.internal.protocol.KernelVersion;
-import grapevine.kernel.internal.protocol.Publisher;
 import grapevine.kernel.internal.widgets.ControlPanel;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +74,7 @@ public final class GrapevineKernel extends BaseKernel
     private final Queue<Class<?>> alwaysShown = new ConcurrentLinkedQueue<>();
     private final AtomicLong clears = new AtomicLong();
     private final Panels panels = new Panels();
-    private Publisher publisher;
+    private Channels channels;
     private Cells cells;
     private Assistant assistant;
 
@@ -136,8 +135,8 @@ public final class GrapevineKernel extends BaseKernel
      * internal to this toolkit.
      *
      * <p>The panel accepts descriptions of its state: {@code rows} of items, and the {@code label} that is saved with
-     * the notebook. One without rows closes it. The first also has the {@code listener}, the CSS class of what is
-     * {@code replaced} by the controls, and what to run when they are {@code closed}.
+     * the notebook. One without rows closes it. The first also has the {@code listener}, the panel's
+     * {@code id}, and what to run when they are {@code closed}.
      */
     @Override
     public Optional<Consumer<Map<String, Object>>> get() {
@@ -148,8 +147,8 @@ public final class GrapevineKernel extends BaseKernel
         return panels;
     }
 
-    Publisher publisher() {
-        return publisher;
+    Channels channels() {
+        return channels;
     }
 
     /** Tells extensions that what was shown before can no longer be updated. */
@@ -221,8 +220,7 @@ public final class GrapevineKernel extends BaseKernel
     @Override
     public void becomeHandlerForConnection(JupyterConnection connection) {
         super.becomeHandlerForConnection(connection);
-        Channels channels = (Channels) connection;
-        publisher = channels.publisher();
+        channels = (Channels) connection;
         cells = new Cells(this, io, channels, executionCount);
         connection.setHandler(MessageType.EXECUTE_REQUEST, cells::execute);
         connection.setHandler(MessageType.HISTORY_REQUEST, cells::history);

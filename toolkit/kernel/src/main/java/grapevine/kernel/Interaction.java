@@ -2,25 +2,21 @@ package grapevine.kernel;
 
 import grapevine.kernel.internal.protocol.OutputSlots;
 import grapevine.kernel.internal.widgets.ControlPanel;
-import grapevine.kernel.internal.widgets.PanelItem;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.dflib.jjava.jupyter.messages.Message;
 
-/** One call of {@code interact}: its controls, and below them all that its function prints, shows or throws. */
+/**
+ * One call of {@code interact}: its controls, and below them all that its function prints, shows or throws. A newer value
+ * of a control ends the function's call for an older one.
+ */
 final class Interaction {
-    private static final String RELOADED =
-            "<p role=\"alert\">This page was reloaded. Run the cell again to use its controls.</p>";
-
     private final GrapevineKernel kernel;
     private final List<Control<?>> controls;
     private final int[] chosen; // a control may also be part of another call
-    private final String noteName = UUID.randomUUID().toString(); // unlike any name of a control
     private final Supplier<?> function;
-    private final Message<?> cell;
     private final ControlPanel panel;
     private final OutputSlots outputs;
 
@@ -29,9 +25,9 @@ final class Interaction {
         this.controls = controls;
         this.function = function;
         chosen = controls.stream().mapToInt(Control::index).toArray();
-        cell = kernel.panels().cell();
-        panel = new ControlPanel(kernel, this::move, "");
-        outputs = new OutputSlots(kernel.publisher(), cell);
+        String id = "grapevine-" + UUID.randomUUID();
+        panel = kernel.panels().open(kernel, id, this::move);
+        outputs = new OutputSlots(kernel.channels().publisher(), kernel.panels().cell(), id);
     }
 
     /** Where nobody could use the controls, it shows the first result, and an error ends the cell. */
@@ -60,31 +56,27 @@ final class Interaction {
     }
 
     private void move(String name, int index) {
-        if (!kernel.panels().comesFromPageOf(cell)) { // such a page would keep the old outputs
-            showControls(RELOADED);
-            return;
-        }
+        kernel.channels().acknowledge(kernel.panels().request());
         IntStream.range(0, chosen.length)
                 .filter(i -> controls.get(i).name().equals(name))
                 .forEach(i -> chosen[i] = index);
         evaluate();
     }
 
-    private void showControls(String html) {
-        for (int i = 0; i < chosen.length; i++) controls.get(i).choose(chosen[i]);
-        PanelItem note = new PanelItem(PanelItem.Kind.HTML, noteName, List.of(), 0, html, false);
-        panel.show(List.of(controls.stream().map(Control::item).toList(), List.of(note)), label(controls));
-    }
-
     private void evaluate() {
-        showControls("");
+        for (int i = 0; i < chosen.length; i++) controls.get(i).choose(chosen[i]);
+        panel.show(List.of(controls.stream().map(Control::item).toList()), label(controls));
         kernel.countClear();
         kernel.panels().runAs(this, () -> outputs.replaceBy(this::showOrFail));
     }
 
+    private boolean isOutdated() {
+        return kernel.channels().hasWaiting(panel::isChangedBy);
+    }
+
     private void showOrFail() {
         try {
-            show(function);
+            kernel.evaluator().runUntil(this::isOutdated, () -> show(function));
             if (Thread.currentThread().isInterrupted()) System.err.println("Interrupted: this result is incomplete.");
         } catch (Cancellation.Cancelled interrupted) {
             System.err.println("Interrupted before there was a result.");

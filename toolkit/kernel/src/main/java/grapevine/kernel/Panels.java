@@ -50,8 +50,18 @@ final class Panels {
                 && !(request.getContent() instanceof ExecuteRequest running && !running.isStdinEnabled());
     }
 
-    /** Whether the message that is answered now comes from the page that sent another one. */
-    synchronized boolean comesFromPageOf(Message<?> other) {
+    /** A new panel below the running cell. */
+    ControlPanel open(BaseKernel kernel, String id, ObjIntConsumer<String> listener) {
+        Message<?> opening = request();
+        return new ControlPanel(kernel, id, listener, () -> !comesFromPageOf(opening));
+    }
+
+    /** The message that is answered now. */
+    synchronized Message<?> request() {
+        return request;
+    }
+
+    private synchronized boolean comesFromPageOf(Message<?> other) {
         return request.getHeader().getSessionId().equals(other.getHeader().getSessionId());
     }
 
@@ -89,7 +99,7 @@ final class Panels {
             if (panel[0] == null) {
                 @SuppressWarnings("unchecked") // as the kernel documents it
                 ObjIntConsumer<String> listener = (ObjIntConsumer<String>) description.get("listener");
-                panel[0] = new ControlPanel(kernel, listener, (String) description.get("replaced"));
+                panel[0] = open(kernel, (String) description.get("id"), listener);
                 onClose(panel[0]::close);
                 onClose((Runnable) description.get("closed"));
             }

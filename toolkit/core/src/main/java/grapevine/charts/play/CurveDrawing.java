@@ -2,6 +2,8 @@ package grapevine.charts.play;
 
 import grapevine.charts.figure.Range;
 import grapevine.charts.figure.TextWidth;
+import grapevine.charts.internal.text.Typeface;
+import grapevine.charts.internal.text.Typesetter;
 import grapevine.charts.play.Canvas.Anchor;
 import grapevine.charts.play.PlayFrame.Curve;
 import grapevine.charts.play.PlayedCurve.Mark;
@@ -20,7 +22,10 @@ import java.util.stream.DoubleStream;
 
 /** The right half of a frame: a metric against the rounds, with a labelled mark at each change. */
 final class CurveDrawing {
-    private static final int LEFT = ClientLayout.WIDTH + 62, RIGHT = PlayFrame.WIDTH - 18;
+    static final int WIDTH = 480;
+
+    private static final int LEFT = 62, RIGHT = WIDTH - 18;
+    private static final int LEGEND = 350, LEGEND_LINES = 4; // pixels of a line, and lines that fit the usual height
     private static final int LINE = 15, LABEL_ROWS = 3; // of the marks' labels, above the plot
     private static final int TOP = 36 + LINE * LABEL_ROWS;
     private static final int FEWEST_ROUNDS = 50;
@@ -29,6 +34,7 @@ final class CurveDrawing {
     private final Canvas canvas;
     private final PlayFrame frame;
     private final String metric;
+    private final List<List<String>> legend; // the lines of each curve's name
     private final int bottom;
     private final Range rounds;
     private final Range values;
@@ -37,7 +43,8 @@ final class CurveDrawing {
         this.canvas = canvas;
         this.frame = frame;
         metric = frame.metric();
-        bottom = PlayFrame.HEIGHT - 24 - LINE * frame.curves().size();
+        legend = legend(frame);
+        bottom = height(frame) - 24 - LINE * linesBefore(legend.size());
         int most = frame.curves().stream()
                 .mapToInt(curve -> curve.measured().last().round())
                 .reduce(FEWEST_ROUNDS, Math::max);
@@ -53,6 +60,25 @@ final class CurveDrawing {
         drawing.band(frame.current());
         drawing.marks();
         for (int position = 0; position < frame.curves().size(); position++) drawing.line(position);
+    }
+
+    /** Beyond a few lines of the legend, the picture grows, and the plot no longer shrinks. */
+    static int height(PlayFrame frame) {
+        int lines = legend(frame).stream().mapToInt(List::size).sum();
+        return PlayFrame.HEIGHT + LINE * Math.max(0, lines - LEGEND_LINES);
+    }
+
+    private static List<List<String>> legend(PlayFrame frame) {
+        Typesetter type = new Typesetter(Typeface.SANS, false);
+        return frame.curves().stream()
+                .map(curve -> type.wrap(curve.name() + about(frame, curve), 12, LEGEND)
+                        .lines()
+                        .toList())
+                .toList();
+    }
+
+    private int linesBefore(int position) {
+        return legend.stream().limit(position).mapToInt(List::size).sum();
     }
 
     private Range values() {
@@ -134,21 +160,17 @@ final class CurveDrawing {
                             line.getCurrentPoint().getY(),
                             3.5),
                     ink);
-        double row = bottom + 14 + LINE * (position + 1);
+        double row = bottom + 14 + LINE * (linesBefore(position) + 1);
         line.append(new Line2D.Double(LEFT - 40, row, LEFT - 12, row), false);
         canvas.stroke(line, ink, current ? 2.2 : 1.6, current ? new float[0] : DASHES[curve.number() % DASHES.length]);
-        canvas.text(
-                Labels.shortened(curve.name() + (current ? about(curve) : ""), 58),
-                LEFT - 6,
-                row,
-                Anchor.START,
-                12,
-                Ink.PALE);
+        List<String> name = legend.get(position);
+        for (int k = 0; k < name.size(); k++)
+            canvas.text(name.get(k), LEFT - 6, row + k * LINE, Anchor.START, 12, Ink.PALE);
     }
 
-    private String about(Curve curve) {
+    private static String about(PlayFrame frame, Curve curve) {
         boolean band = curve.measured().points().stream()
-                .map(point -> point.of(metric))
+                .map(point -> point.of(frame.metric()))
                 .anyMatch((Spread spread) -> spread.min() < spread.max());
         return band && frame.curves().size() == 1 && curve.name().length() < 28 ? " (clients' mean and range)" : "";
     }
@@ -161,8 +183,7 @@ final class CurveDrawing {
         for (int k = marks.size() - 1; k >= 0; k--) {
             double x = x(marks.get(k).round()), top = TOP;
             String words = Labels.shortened(marks.get(k).label(), 56);
-            double width = TextWidth.of(words, 12),
-                    left = x + 4 + width <= PlayFrame.WIDTH ? x + 4 : Math.max(ClientLayout.WIDTH, x - 4 - width);
+            double width = TextWidth.of(words, 12), left = x + 4 + width <= WIDTH ? x + 4 : Math.max(0, x - 4 - width);
             boolean ends = left < x && left + width <= x; // at its line
             for (int row = 1; row <= LABEL_ROWS && top == TOP; row++) {
                 Rectangle2D box = new Rectangle2D.Double(left - 5, TOP - row * LINE - 3, width + 8, LINE - 1);

@@ -52,6 +52,11 @@ final class ImageCanvas implements Canvas {
         graphics.drawString(text, (float) (x - before), (float) (y + 0.35 * size));
     }
 
+    /** Draws all that follows so many pixels further right. */
+    void moveRight(int pixels) {
+        graphics.translate(pixels, 0);
+    }
+
     private void use(Ink ink) {
         Color color = Color.decode(ink.color());
         graphics.setColor(

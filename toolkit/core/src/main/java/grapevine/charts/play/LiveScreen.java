@@ -57,7 +57,7 @@ final class LiveScreen extends PlayScreen {
     /**
      * Shows the controls, paused.
      *
-     * @param still shows the picture for the saved notebook, with the CSS class by which the controls hide it
+     * @param still shows the picture for the saved notebook, given the id of the controls
      */
     LiveScreen(
             Consumer<Map<String, Object>> panel,
@@ -132,7 +132,7 @@ final class LiveScreen extends PlayScreen {
         ObjIntConsumer<String> listener = this::answer;
         Runnable closer = this::closed;
         panel.accept(Map.of(
-                "rows", rows(frame, code), "label", savedCode, "listener", listener, "replaced", id, "closed", closer));
+                "rows", rows(frame, code), "label", savedCode, "listener", listener, "id", id, "closed", closer));
         if (!saves) return;
         still.accept(id, frame);
         saved = clock.getAsLong();
@@ -173,8 +173,9 @@ final class LiveScreen extends PlayScreen {
 
     private static String code(String code) {
         return "<pre class=\"grapevine-code\" aria-label=\"the code that repeats what was played\" style=\"margin:2px 0;"
-                + "padding:4px 8px;white-space:pre-wrap;overflow-wrap:anywhere;font:12px/1.4 var(--jp-code-font-family,"
-                + "monospace);background:var(--jp-cell-editor-background)\">" + Html.escaped(code) + "</pre>";
+                + "padding:4px 8px;white-space:pre-wrap;word-break:normal;overflow-wrap:anywhere;"
+                + "font:12px/1.4 var(--jp-code-font-family,monospace);background:var(--jp-cell-editor-background)\">"
+                + Html.escaped(code).replace(").", ")<wbr>.") + "</pre>";
     }
 
     private static Map<String, Object> item(Setting setting) {

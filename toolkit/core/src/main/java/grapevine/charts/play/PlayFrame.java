@@ -1,5 +1,6 @@
 package grapevine.charts.play;
 
+import grapevine.charts.figure.Html;
 import grapevine.charts.render.Palette;
 import grapevine.charts.render.Png;
 import grapevine.core.evaluation.TestSample;
@@ -7,7 +8,9 @@ import grapevine.core.measures.MetricTable;
 import grapevine.core.text.NumberText;
 import java.awt.geom.Point2D;
 import java.awt.geom.Rectangle2D;
+import java.util.Base64;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * One picture of a playground: the network beside the curves.
@@ -15,9 +18,10 @@ import java.util.List;
  * @param curves the oldest first; the last is that of the run that plays
  */
 public record PlayFrame(NetworkState network, String metric, List<Curve> curves) {
-    static final int WIDTH = 980, HEIGHT = 400;
+    static final int WIDTH = ClientLayout.WIDTH + CurveDrawing.WIDTH, HEIGHT = 400;
     static final int DOTS = 2; // per pixel of the page
     private static final int PIXELS_PER_INCH = 96;
+    private static final double SMALLEST = 0.84; // the scale at which labels have 10 pixels
 
     /**
      * A curve with its name in the legend.
@@ -29,14 +33,43 @@ public record PlayFrame(NetworkState network, String metric, List<Curve> curves)
 
     /** The picture for a page, in the colours of its theme, but for its {@link #overlay}. */
     public String svg() {
-        SvgCanvas canvas = new SvgCanvas(WIDTH, HEIGHT, description());
-        draw(canvas);
-        return canvas.finish();
+        SvgCanvas left = new SvgCanvas(ClientLayout.WIDTH, HEIGHT);
+        SvgCanvas right = new SvgCanvas(CurveDrawing.WIDTH, CurveDrawing.height(this));
+        NetworkDrawing.drawModels(left, network);
+        CurveDrawing.draw(right, this);
+        return described(halves(left.finish(), right.finish()));
+    }
+
+    /** The whole picture as images for a page, which Jupyter also shows in a notebook that is not trusted. */
+    String images() {
+        return described(halves(
+                image(ClientLayout.WIDTH, HEIGHT, this::drawNetwork),
+                image(CurveDrawing.WIDTH, CurveDrawing.height(this), canvas -> CurveDrawing.draw(canvas, this))));
+    }
+
+    private static String image(int width, int height, Consumer<ImageCanvas> drawing) {
+        return "<img alt=\"\" style=\"display:block;width:100%;margin:0\" src=\"data:image/png;base64,"
+                + Base64.getEncoder().encodeToString(png(width, height, 1, drawing)) + "\">";
+    }
+
+    private String described(String picture) {
+        return "<div role=\"img\" aria-label=\"" + Html.escaped(description()) + "\">" + picture + "</div>";
+    }
+
+    /** The curves stand beside the network, or below it where their labels would become too small. */
+    private static String halves(String network, String curves) {
+        return "<div style=\"display:flex;flex-wrap:wrap\">" + half(ClientLayout.WIDTH, network)
+                + half(CurveDrawing.WIDTH, curves) + "</div>";
+    }
+
+    private static String half(int width, String picture) {
+        return "<div style=\"flex:" + width + " 1 " + Math.round(SMALLEST * width) + "px;max-width:" + width + "px\">"
+                + picture + "</div>";
     }
 
     /** The part of the picture that seldom changes, and is then not sent again. */
     public String overlay() {
-        SvgCanvas canvas = new SvgCanvas(WIDTH, HEIGHT, "");
+        SvgCanvas canvas = new SvgCanvas(ClientLayout.WIDTH, HEIGHT);
         NetworkDrawing.drawOverlay(canvas, network);
         double size = network.layout().size();
         for (int i = 0; i < network.clients().size(); i++) {
@@ -46,7 +79,7 @@ public record PlayFrame(NetworkState network, String metric, List<Curve> curves)
                     "Inspect client " + i,
                     "grapevineChoose(this, '" + Playable.CLIENT + "', " + (i + 1) + ")");
         }
-        return canvas.finish();
+        return halves(canvas.finish(), "");
     }
 
     /** The whole picture for a file or a saved notebook, with two dots per pixel. */
@@ -55,15 +88,22 @@ public record PlayFrame(NetworkState network, String metric, List<Curve> curves)
     }
 
     byte[] png(int dots) {
-        ImageCanvas canvas = new ImageCanvas(WIDTH, HEIGHT, dots);
-        draw(canvas);
-        NetworkDrawing.drawOverlay(canvas, network);
+        return png(WIDTH, CurveDrawing.height(this), dots, canvas -> {
+            drawNetwork(canvas);
+            canvas.moveRight(ClientLayout.WIDTH);
+            CurveDrawing.draw(canvas, this);
+        });
+    }
+
+    private static byte[] png(int width, int height, int dots, Consumer<ImageCanvas> drawing) {
+        ImageCanvas canvas = new ImageCanvas(width, height, dots);
+        drawing.accept(canvas);
         return Png.of(Palette.reduce(canvas.finish()), dots * PIXELS_PER_INCH, "");
     }
 
-    private void draw(Canvas canvas) {
+    private void drawNetwork(Canvas canvas) {
         NetworkDrawing.drawModels(canvas, network);
-        CurveDrawing.draw(canvas, this);
+        NetworkDrawing.drawOverlay(canvas, network);
     }
 
     Curve current() {

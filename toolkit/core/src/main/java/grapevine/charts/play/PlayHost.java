@@ -1,6 +1,5 @@
 package grapevine.charts.play;
 
-import grapevine.charts.figure.Html;
 import java.lang.ref.WeakReference;
 import java.util.Base64;
 import java.util.Map;
@@ -8,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.dflib.jjava.jupyter.kernel.BaseKernel;
 import org.dflib.jjava.jupyter.kernel.display.DisplayData;
 import org.dflib.jjava.jupyter.kernel.display.mime.MIMEType;
@@ -17,6 +17,7 @@ public final class PlayHost {
     private final BaseKernel kernel;
     private final IntSupplier cells;
     private final boolean still;
+    private final UnaryOperator<String> themed;
     private WeakReference<Object> shown = new WeakReference<>(null);
     private int cell;
 
@@ -25,11 +26,13 @@ public final class PlayHost {
      *
      * @param cells gives the number of the running cell
      * @param still whether to show no controls
+     * @param themed makes the HTML of an image follow a dark theme
      */
-    public PlayHost(BaseKernel kernel, IntSupplier cells, boolean still) {
+    public PlayHost(BaseKernel kernel, IntSupplier cells, boolean still, UnaryOperator<String> themed) {
         this.kernel = kernel;
         this.cells = cells;
         this.still = still;
+        this.themed = themed;
     }
 
     /** Whether a front end shows what is displayed, which is not so in a script. */
@@ -62,12 +65,12 @@ public final class PlayHost {
         send(id, first, data(frame, dots));
     }
 
-    /** The same, with its id as a CSS class. It is redrawn during play, so it has to be quick and small. */
-    void pictureBehindControls(String id, boolean first, PlayFrame frame) {
+    /** The picture that a panel of controls hides. It is redrawn during play, so it has to be quick and small. */
+    void pictureBehindControls(String panel, boolean first, PlayFrame frame) {
+        String id = panel + "/picture";
         DisplayData data = data(frame, 1);
-        data.putHTML("<img class=\"" + id + "\" alt=\"" + Html.escaped(frame.description())
-                + "\" style=\"max-width:100%\" src=\"data:image/png;base64," + data.getData(MIMEType.IMAGE_PNG)
-                + "\">");
+        data.putHTML("<div class=\"" + panel + "-saved\">" + themed.apply(frame.images()) + "</div>");
+        data.putMetaData("grapevine_output", id); // by which a page that was reloaded finds it
         send(id, first, data);
     }
 

@@ -13,13 +13,10 @@ final class SvgCanvas implements Canvas {
 
     private final StringBuilder svg = new StringBuilder();
 
-    /** Begins a picture, with a description for readers who cannot see it; without one it is hidden from them. */
-    SvgCanvas(int width, int height, String description) {
-        svg.append("<svg viewBox=\"0 0 " + width + " " + height + "\" "
-                + (description.isEmpty()
-                        ? "aria-hidden=\"true"
-                        : "role=\"img\" aria-label=\"" + Html.escaped(description))
-                + "\" style=\"display:block;width:100%;font-family:var(--jp-ui-font-family,sans-serif)\""
+    /** Begins a picture that is hidden from screen readers, so what holds it has to describe it. */
+    SvgCanvas(int width, int height) {
+        svg.append("<svg viewBox=\"0 0 " + width + " " + height + "\" aria-hidden=\"true\""
+                + " style=\"display:block;width:100%;font-family:var(--jp-ui-font-family,sans-serif)\""
                 + " stroke-linejoin=\"round\">");
     }
 

@@ -33,7 +33,7 @@ public final class Thumbnails {
     /** A graph with its attackers in orange. Of a large one, it draws client 0 or the server, and their first neighbours. */
     public static byte[] graph(Topology graph, IntPredicate attacks) {
         boolean served = graph.participants() > 0, whole = fits(graph);
-        SvgCanvas canvas = new SvgCanvas(SIDE, SIDE, "");
+        SvgCanvas canvas = new SvgCanvas(SIDE, SIDE);
         List<Integer> clients = whole || served
                 ? IntStream.range(0, whole ? graph.clients() : MOST_SHOWN)
                         .boxed()
@@ -89,7 +89,7 @@ public final class Thumbnails {
 
     /** Points in the plane, with a colour and a symbol for each class. */
     public static byte[] points(double[] x, double[] y, int[] labels) {
-        SvgCanvas canvas = new SvgCanvas(SIDE, SIDE, "");
+        SvgCanvas canvas = new SvgCanvas(SIDE, SIDE);
         Range across = Range.exactly(x), up = Range.exactly(y);
         Map<Integer, Path2D> byClass = new TreeMap<>();
         for (int k = 0; k < labels.length; k++) {

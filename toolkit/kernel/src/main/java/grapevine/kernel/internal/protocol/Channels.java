@@ -109,6 +109,21 @@ public final class Channels extends JupyterConnection {
         return List.copyOf(waiting);
     }
 
+    /** Whether such a request is among those that have {@link #arrived}; only for the thread that answers them. */
+    public boolean hasWaiting(Predicate<Message<?>> request) {
+        return waiting.stream().anyMatch(request);
+    }
+
+    /**
+     * Tells a widget that its change has been read, since it holds back the next one until then. The kernel stays busy
+     * until the request is answered.
+     */
+    public void acknowledge(Message<?> change) {
+        CellReply reply = prepareReplyEnv(shell, change);
+        reply.setStatusIdle();
+        reply.setStatusBusy();
+    }
+
     /** Takes the requests that wait on the shell channel; only for the thread that answers them. */
     public List<Message<?>> takeWaiting() {
         try (ZContext context = new ZContext();

@@ -5,7 +5,6 @@ import com.google.gson.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.dflib.jjava.jupyter.messages.Message;
@@ -21,12 +20,16 @@ import org.dflib.jjava.jupyter.messages.publish.PublishStream.StreamType;
  * The publisher's lock guards them.
  */
 public final class OutputSlots {
+    /** The key under which an output saves its id, for the extension that replaces it in a page that was reloaded. */
+    public static final String SAVED_ID = "grapevine_output";
+
     private static final int MOST_CHARACTERS = 100_000;
     private static final String WIDGET = "application/vnd.jupyter.widget-view+json";
     private static final String CUT = "[only the end of this text is shown]\n";
 
     private final Publisher publisher;
     private final MessageContext cell;
+    private final String panel;
     private final List<String> slots = new ArrayList<>();
     private final StringBuilder text = new StringBuilder(); // of the last slot that was filled
     private StreamType stream; // null if that slot has no text
@@ -34,8 +37,9 @@ public final class OutputSlots {
     private int used;
     private int stale; // slots that still show the time before
 
-    /** Slots that will be added below a cell as they are needed. */
-    public OutputSlots(Publisher publisher, MessageContext cell) {
+    /** Slots that will be added below a cell as they are needed, for the panel of controls with this id. */
+    public OutputSlots(Publisher publisher, MessageContext cell, String panel) {
+        this.panel = panel;
         this.publisher = publisher;
         this.cell = cell;
     }
@@ -134,7 +138,7 @@ public final class OutputSlots {
     private void fill(int slot, JsonObject content) {
         emptyStale();
         boolean added = slot == slots.size();
-        if (added) slots.add(UUID.randomUUID().toString());
+        if (added) slots.add(panel + "/" + slot);
         MessageType<?> type = added ? MessageType.PUBLISH_DISPLAY_DATA : MessageType.PUBLISH_UPDATE_DISPLAY_DATA;
         publisher.send(message(cell, type, withDisplayId(content, slots.get(slot))));
     }
@@ -157,6 +161,8 @@ public final class OutputSlots {
     static JsonObject withDisplayId(JsonObject content, String id) {
         content.add("transient", new JsonObject());
         content.getAsJsonObject("transient").addProperty("display_id", id);
+        if (!content.has("metadata")) content.add("metadata", new JsonObject());
+        content.getAsJsonObject("metadata").addProperty(SAVED_ID, id);
         return content;
     }
 

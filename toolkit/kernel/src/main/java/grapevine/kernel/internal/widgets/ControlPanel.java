@@ -1,5 +1,6 @@
 package grapevine.kernel.internal.widgets;
 
+import grapevine.kernel.internal.protocol.OutputSlots;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -9,7 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import org.dflib.jjava.jupyter.kernel.BaseKernel;
@@ -32,13 +34,17 @@ public final class ControlPanel implements AutoCloseable {
     private static final String STYLE = resource("controls.html");
     private static final String NEXT_FRAME = resource("next-frame.html");
     private static final String LABEL = resource("label.html");
+    private static final String RELOADED =
+            "<p role=\"alert\" class=\"grapevine-reloaded\">This page was reloaded, so the outputs of this cell"
+                    + " are no longer renewed or saved. Run the cell again.</p>";
 
     private final BaseKernel kernel;
     private final ObjIntConsumer<String> listener;
-    private final String replaced;
-    private final String id = "grapevine-" + UUID.randomUUID();
+    private final BooleanSupplier reloaded;
+    private final String id;
     private final List<Widget> all = new ArrayList<>();
-    private final Map<String, Widget> byName = new HashMap<>();
+    private final Map<String, Widget> byName = new ConcurrentHashMap<>();
+    private Widget note;
     private String label;
     private long frame;
     private boolean closed;
@@ -46,13 +52,15 @@ public final class ControlPanel implements AutoCloseable {
     /**
      * A panel that shows nothing yet.
      *
+     * @param id a CSS class. Outputs with the class {@code ID-saved} are hidden like the label, such as a still picture
      * @param listener receives the name of a control and its new index; 0 for a click, and for the next frame
-     * @param replaced the CSS class of another output that is hidden like the label, such as a still picture; or empty
+     * @param reloaded whether the present request comes from another page than that which ran the cell
      */
-    public ControlPanel(BaseKernel kernel, ObjIntConsumer<String> listener, String replaced) {
+    public ControlPanel(BaseKernel kernel, String id, ObjIntConsumer<String> listener, BooleanSupplier reloaded) {
         this.kernel = kernel;
         this.listener = listener;
-        this.replaced = replaced;
+        this.id = id;
+        this.reloaded = reloaded;
     }
 
     /** Shows the controls in this state. Later calls need the same items, whose names differ from each other. */
@@ -62,10 +70,12 @@ public final class ControlPanel implements AutoCloseable {
         else
             rows.stream().flatMap(List::stream).forEach(item -> byName.get(item.name())
                     .set(values(item)));
+        if (reloaded.getAsBoolean()) note.set(Map.of("value", RELOADED));
         if (words.equals(label)) return;
         DisplayData saved = new DisplayData(words);
         saved.putHTML(LABEL.replace("PANEL", id).replace("WORDS", escaped(words)));
         saved.setDisplayId(id);
+        saved.putMetaData(OutputSlots.SAVED_ID, id);
         if (label == null) kernel.display(saved);
         else kernel.getIO().display.updateDisplay(id, saved);
         label = words;
@@ -73,8 +83,7 @@ public final class ControlPanel implements AutoCloseable {
 
     private void open(List<List<PanelItem>> rows) {
         List<String> children = new ArrayList<>();
-        String style = STYLE.replace("SAVED", ".PANEL-label" + (replaced.isEmpty() ? "" : ", ." + replaced))
-                .replace("PANEL", id);
+        String style = STYLE.replace("PANEL", id);
         children.add(widget("HTML", Map.of("value", style), "grapevine-unseen").reference());
         for (List<PanelItem> row : rows) {
             List<String> items = new ArrayList<>();
@@ -82,6 +91,8 @@ public final class ControlPanel implements AutoCloseable {
             children.add(
                     widget("HBox", Map.of("children", items), "grapevine-row").reference());
         }
+        note = widget("HTML", Map.of("value", ""));
+        children.add(note.reference());
         Widget box = widget("VBox", Map.of("children", children), "grapevine-controls", id);
         DisplayData view = new DisplayData("Run this cell to use its controls.");
         view.putData(
@@ -112,6 +123,13 @@ public final class ControlPanel implements AutoCloseable {
         return message.getContent() instanceof CommMsgCommand command
                 && comms.getCommByID(command.getCommID()) instanceof Widget widget
                 && widget.hasClass(CLOCK);
+    }
+
+    /** Whether a message brings a new value of one of its controls. Any thread may ask. */
+    public boolean isChangedBy(Message<?> message) {
+        return message.getContent() instanceof CommMsgCommand command
+                && command.getData().has("state")
+                && byName.values().stream().anyMatch(widget -> widget.getID().equals(command.getCommID()));
     }
 
     private Map<String, Object> values(PanelItem item) {
