@@ -57,6 +57,8 @@ def execution(driver):
     burst = driver.behind_a_gate("1 / 0", lambda: [client.execute("x"), client.kernel_info()])
     replies = [driver.reply(r) for r in burst]
     show("aborted", {"replies": replies, "published": driver.published(burst[1])})
+    burst = driver.behind_a_gate("1 / 0", lambda: [client.execute("x", store_history=False)], silent=True)
+    show("behind a silent error", {"reply": [driver.reply(r) for r in burst][1]})
     request = driver.send("execute_request", {"code": "x + 3"})
     show("defaults", {"reply": driver.reply(request), "published": driver.published(request)})
 

@@ -26,7 +26,7 @@ import org.dflib.jjava.jupyter.messages.request.HistoryRequest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the cells that a front end sends. After a failure, the cells already waiting are not run. */
+/** Runs the cells that a front end sends. After a failure that is not silent, those already waiting are not run. */
 final class Cells {
     private static final Logger LOG = LoggerFactory.getLogger("grapevine.kernel");
 
@@ -66,8 +66,8 @@ final class Cells {
     void execute(ShellReplyEnvironment environment, Message<ExecuteRequest> message) {
         CellReply reply = (CellReply) environment;
         ExecuteRequest request = message.getContent();
-        boolean stored = request.shouldStoreHistory() && !request.isSilent();
-        Run run = new Run(reply, request, stored ? nextCount.getAndIncrement() : nextCount.get());
+        boolean stored = isStored(request);
+        Run run = new Run(reply, request, stored ? nextCount.getAndIncrement() : lastCount());
         Optional<Failure> failure;
         JsonObject values;
         try {
@@ -80,6 +80,15 @@ final class Cells {
         if (stored) history.add(run.count, request.getCode(), run.result);
         if (failure.isEmpty()) reply.replyOk(run.count, values);
         else fail(run, failure.get());
+    }
+
+    private static boolean isStored(ExecuteRequest request) {
+        return request.shouldStoreHistory() && !request.isSilent();
+    }
+
+    /** The count of the last cell that has one, which the protocol prescribes for requests that get none. */
+    private int lastCount() {
+        return nextCount.get() - 1;
     }
 
     /** Answers a request for the history. */
@@ -137,7 +146,8 @@ final class Cells {
     }
 
     private void fail(Run run, Failure failure) {
-        List<Message<?>> waiting = run.request.shouldStopOnError() ? channels.takeWaiting() : List.of();
+        boolean stops = run.request.shouldStopOnError() && !run.request.isSilent();
+        List<Message<?>> waiting = stops ? channels.takeWaiting() : List.of();
         List<String> lines = failure.wrapped();
         if (!run.request.isSilent()) run.reply.publish(new PublishError(failure.name(), failure.message(), lines));
         ErrorReply error = new ErrorReply(failure.name(), failure.message(), lines);
@@ -147,7 +157,7 @@ final class Cells {
     }
 
     private void skip(Message<?> request) {
-        if (request.getHeader().getType() == MessageType.EXECUTE_REQUEST) channels.abort(request, nextCount.get());
+        if (request.getHeader().getType() == MessageType.EXECUTE_REQUEST) channels.abort(request, lastCount());
         else channels.answer(request);
     }
 
@@ -174,8 +184,8 @@ final class Cells {
                 else kernel.startFailures().forEach(f -> System.err.println(f.plain()));
                 String page = reply.getContext().getHeader().getSessionId();
                 evaluator.meanwhile(() -> showBelowNext(page));
-                Optional<Failure> failure = evaluator.run(
-                        "cell " + count, request.getCode(), new CellOutput(this::show, this::showDiscarded));
+                Optional<Failure> failure =
+                        evaluator.run(label(), request.getCode(), new CellOutput(this::show, this::showDiscarded));
                 kernel.endCell();
                 return failure;
             } catch (RuntimeException | Error e) {
@@ -183,6 +193,11 @@ final class Cells {
                 String message = "Bug: the kernel could not evaluate the cell, " + e;
                 return Optional.of(new Failure(e.getClass().getSimpleName(), message, List.of(Failure.bold(message))));
             }
+        }
+
+        /** Errors name a cell by its count, which must not be that of another. */
+        private String label() {
+            return isStored(request) ? "cell " + count : "a cell without a number";
         }
 
         JsonObject expressions() {

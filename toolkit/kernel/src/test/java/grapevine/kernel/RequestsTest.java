@@ -64,13 +64,19 @@ class RequestsTest {
         assertEquals(List.of("busy", "idle"), published("silent error"));
         assertEquals("/ by zero", frontEnd.error("silent error"));
         assertEquals(1, count("plain"));
+        assertEquals(1, count("silent")); // as in IPython's kernel
         assertEquals(2, count("stored"));
+    }
+
+    @Test
+    void silentCodeThatFailsAbortsNoCell() {
+        assertEquals("ok", frontEnd.status("behind a silent error"));
     }
 
     @Test
     void aCellThatIsNotStoredIsShownAndDoesNotCount() {
         assertEquals(SHOWN, published("not stored"));
-        assertEquals(2, count("not stored"));
+        assertEquals(1, count("not stored"));
         assertEquals(2, count("stored"));
     }
 
@@ -106,7 +112,7 @@ class RequestsTest {
         assertEquals("error", replies.get(0).get("status").getAsString());
         assertEquals("aborted", replies.get(1).get("status").getAsString());
         assertEquals(
-                replies.get(0).get("execution_count").getAsInt() + 1,
+                replies.get(0).get("execution_count").getAsInt(),
                 replies.get(1).get("execution_count").getAsInt());
         assertEquals("grapevine", replies.get(2).get("implementation").getAsString());
         assertEquals(List.of("busy", "idle"), published("aborted"));
