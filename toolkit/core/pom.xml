@@ -279,6 +279,27 @@
             </configuration>
           </execution>
           <execution>
+            <!-- The kernel explains the methods of arrays from these sources. -->
+            <?m2e execute onConfiguration?>
+            <id>sources-of-arrays</id>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <phase>generate-resources</phase>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>ai.djl</groupId>
+                  <artifactId>api</artifactId>
+                  <version>${djl.version}</version>
+                  <classifier>sources</classifier>
+                  <outputDirectory>${generated.resources}/META-INF/sources</outputDirectory>
+                  <includes>**/NDArray.java,**/NDManager.java,**/Shape.java</includes>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <execution>
             <!-- The two fonts of charts, with their licences, and nothing else of these jars. -->
             <?m2e execute onConfiguration?>
             <id>fonts</id>

@@ -1,6 +1,7 @@
 package grapevine.kernel.internal.docs;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URL;
@@ -14,7 +15,10 @@ import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** Finds the sources of classes: {@code X-sources.jar} beside {@code X.jar}, and the {@code src.zip} of the JDK. */
+/**
+ * Finds the sources of classes: {@code X-sources.jar} beside {@code X.jar}, the {@code src.zip} of the JDK, and those that
+ * a library has packed into {@code META-INF/sources}.
+ */
 public final class Sources {
 
     private final ClassLoader loader;
@@ -99,6 +103,11 @@ public final class Sources {
 
     private Optional<String> text(String outermost) {
         String path = outermost.replace('.', '/');
+        try (InputStream packed = loader.getResourceAsStream("META-INF/sources/" + path + ".java")) {
+            if (packed != null) return Optional.of(new String(packed.readAllBytes(), StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the source of " + outermost, e);
+        }
         URL compiled = loader.getResource(path + ".class");
         if (compiled == null) return Optional.empty();
         String url = compiled.toString();
