@@ -73,7 +73,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${test.jvm} --add-opens=jdk.jshell/jdk.jshell=ALL-UNNAMED</argLine>
+          <argLine>${test.jvm} -XX:-OmitStackTraceInFastThrow --add-opens=jdk.jshell/jdk.jshell=ALL-UNNAMED</argLine>
         </configuration>
       </plugin>
       <plugin>

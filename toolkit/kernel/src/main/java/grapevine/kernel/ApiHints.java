@@ -120,7 +120,7 @@ final class ApiHints {
         if (guess.length() < 3 && !call.onType()) return List.of(); // a matrix, such as X or W0
         List<Class<?>> expected =
                 call.outer().map(outer -> expected(outer, call.index())).orElse(List.of());
-        List<String> importable = types.importable(guess);
+        List<String> importable = types.worthImporting(guess);
         if (expected.isEmpty()) return call.onType() ? similarTypes(call, importable) : List.of();
         FailedCall outer = call.outer().orElseThrow();
         List<String> meant = valuesNamed(search(call), outer, expected);

@@ -1,47 +1,77 @@
 package grapevine.kernel;
 
+import grapevine.kernel.internal.advice.Braces;
+import grapevine.kernel.internal.advice.Problem;
 import grapevine.kernel.internal.advice.PythonAdvice;
+import grapevine.kernel.internal.jshell.Dependencies;
 import grapevine.kernel.internal.jshell.Failure;
 import grapevine.kernel.internal.jshell.SnippetParser;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import jdk.jshell.DeclarationSnippet;
 import jdk.jshell.Diag;
 import jdk.jshell.JShell;
+import jdk.jshell.Snippet;
 
 /** Describes errors in terms of the user's cells: the line, a caret, the message. */
 final class Errors {
 
+    private static final String UNKNOWN = "this cannot be compiled";
+
+    private final JShell shell;
+    private final Dependencies dependencies;
     private final Origins origins;
     private final Trace trace;
     private final Suggestions suggestions;
 
-    Errors(Origins origins, Suggestions suggestions, ClassLoader loader) {
+    Errors(JShell shell, Origins origins, Suggestions suggestions, ClassLoader loader) {
+        this.shell = shell;
         this.origins = origins;
         this.suggestions = suggestions;
+        dependencies = new Dependencies(shell);
         trace = new Trace(origins, loader);
     }
 
-    /** Describes why code does not compile. */
-    Failure compile(Piece piece, List<Diag> problems) {
-        List<String> lines = new ArrayList<>(), messages = new ArrayList<>();
-        Suggestions.ForPiece advice = suggestions.of(piece);
-        for (Diag problem : problems) {
-            if (!problem.isError()) continue;
-            if (lines.isEmpty()) lines.add(Failure.bold("Compile error") + " in " + piece.at(position(problem)));
-            lines.addAll(underlined(piece, problem));
+    /** Describes why a snippet of a piece does not compile. */
+    Failure compile(Piece piece, Snippet snippet) {
+        List<Problem> problems =
+                Braces.explain(piece.source(), problems(snippet).toList());
+        String heading = Failure.bold("Compile error") + " in "
+                + piece.at(problems.isEmpty() ? 0 : problems.getFirst().start());
+        if (problems.isEmpty()) return new Failure("CompileError", UNKNOWN, List.of(heading + ": " + UNKNOWN));
+        List<String> lines = new ArrayList<>(List.of(heading));
+        List<String> messages = explain(piece, suggestions.of(piece), problems, new HashSet<>(), lines);
+        return new Failure("CompileError", messages.getFirst(), lines);
+    }
+
+    private Stream<Problem> problems(Snippet snippet) {
+        return shell.diagnostics(snippet).filter(Diag::isError).map(Problem::of);
+    }
+
+    /**
+     * Adds the line, the caret, the message and the advice of each error to the lines, and returns the messages.
+     *
+     * @param seen the declarations that the lines describe already
+     */
+    private List<String> explain(
+            Piece piece, Suggestions.ForPiece advice, List<Problem> problems, Set<Snippet> seen, List<String> lines) {
+        List<String> messages = new ArrayList<>();
+        for (Problem problem : problems) {
+            lines.addAll(underlined(piece, problem.start(), Math.max(1, problem.end() - problem.start())));
             Optional<String> instead = advice.instead(problem);
             messages.add(instead.orElseGet(() -> message(problem)));
-            lines.add(Failure.bold(messages.get(messages.size() - 1)));
-            if (instead.isEmpty()) addOnce(lines, advice.of(problem));
+            lines.add(Failure.bold(messages.getLast()));
+            Optional<DeclarationSnippet> waiting = advice.bareName(problem).flatMap(dependencies::waiting);
+            if (waiting.isPresent()) describeOnce(waiting.get(), seen, lines);
+            else if (instead.isEmpty()) addOnce(lines, advice.of(problem));
             if (advice.explainsAll(problem)) break;
         }
-        String first = messages.isEmpty() ? "this cannot be compiled" : messages.get(0);
-        if (lines.isEmpty()) lines.add(Failure.bold("Compile error") + " in " + piece.at(0) + ": " + first);
-        return new Failure("CompileError", first, lines);
+        return messages;
     }
 
     /** Refuses Python such as {@code not done}, with which JShell would replace the variable by one of a missing type. */
@@ -90,29 +120,30 @@ final class Errors {
     }
 
     /** Describes a declaration that uses something that does not exist yet. */
-    Failure unresolved(JShell shell, DeclarationSnippet snippet) {
-        List<String> lines = new ArrayList<>(suggestions.ofUnresolved(snippet));
-        String message = lines.get(0);
-        lines.set(0, Failure.bold("Unresolved") + ": " + Failure.bold(message));
-        origins.piece(snippet).ifPresent(piece -> {
-            Suggestions.ForPiece advice = suggestions.of(piece);
-            shell.diagnostics(snippet).filter(Diag::isError).forEach(d -> {
-                lines.addAll(underlined(piece, d));
-                lines.add(message(d));
-                addOnce(lines, advice.of(d));
-            });
-            advice.ofMissingNames().forEach(line -> addOnce(lines, List.of(line)));
-        });
-        return new Failure("Unresolved", message, lines);
+    Failure unresolved(DeclarationSnippet snippet) {
+        List<String> lines = new ArrayList<>();
+        describeOnce(snippet, new HashSet<>(), lines);
+        return new Failure("Unresolved", dependencies.describe(snippet), lines);
+    }
+
+    private void describeOnce(DeclarationSnippet snippet, Set<Snippet> seen, List<String> lines) {
+        if (!seen.add(snippet)) return;
+        Piece piece = origins.piece(snippet)
+                .orElseGet(() -> new Piece(
+                        "an earlier cell", snippet.source(), 0, snippet.source().length(), snippet.source()));
+        Suggestions.ForPiece advice = suggestions.of(piece);
+        List<Problem> problems = Stream.concat(
+                        problems(snippet), advice.missing(dependencies.missing(snippet)).stream())
+                .sorted(Comparator.comparingInt(Problem::start))
+                .toList();
+        Piece.Place place =
+                piece.at(problems.isEmpty() ? 0 : problems.getFirst().start());
+        lines.add(Failure.bold("Unresolved") + " in " + place + ": " + Failure.bold(dependencies.describe(snippet)));
+        explain(piece, advice, problems, seen, lines);
     }
 
     private static void addOnce(List<String> lines, List<String> advice) {
         if (!lines.containsAll(advice)) lines.addAll(advice);
-    }
-
-    private static List<String> underlined(Piece piece, Diag problem) {
-        return underlined(
-                piece, position(problem), (int) Math.max(1, problem.getEndPosition() - problem.getStartPosition()));
     }
 
     /** The line in which a part of a piece begins, and carets below that part. */
@@ -123,11 +154,6 @@ final class Errors {
                 .substring(0, Math.min(place.column(), place.text().length()))
                 .replaceAll("[^\t]", " ");
         return List.of("    " + place.text(), "    " + indent + Failure.bold("^".repeat(Math.min(length, room))));
-    }
-
-    private static int position(Diag problem) {
-        long start = problem.getStartPosition();
-        return (int) (start == Diag.NOPOS ? Math.max(0, problem.getPosition()) : start);
     }
 
     /** The compiler tells of each generic overload why it does not fit. The most deeply nested reason is the telling one. */
@@ -144,8 +170,8 @@ final class Errors {
                 + reason.substring(0, reason.length() - (int) Math.max(0, surplus));
     }
 
-    private static String message(Diag problem) {
-        return Trace.readable(withOneReason(problem.getMessage(Locale.ENGLISH))
+    private static String message(Problem problem) {
+        return Trace.readable(withOneReason(problem.message())
                 .replaceAll("\n *location: class *(?=\n|$)", "")
                 .strip());
     }

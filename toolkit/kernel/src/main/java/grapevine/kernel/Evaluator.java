@@ -73,6 +73,7 @@ final class Evaluator {
         trials = new TrialCompiler(shell, classes.loader(), settings.compilerOptions());
         warnings = new Warnings(trials, classes.loader());
         errors = new Errors(
+                shell,
                 origins,
                 new Suggestions(shell.sourceCodeAnalysis(), types, new Dependencies(shell), trials),
                 classes.loader());
@@ -278,9 +279,7 @@ final class Evaluator {
         Optional<Throwable> thrown = control.takeThrown();
         for (SnippetEvent event : events) {
             Snippet snippet = event.snippet();
-            if (event.status() == Status.REJECTED)
-                return Optional.of(
-                        errors.compile(piece, shell.diagnostics(snippet).toList()));
+            if (event.status() == Status.REJECTED) return Optional.of(errors.compile(piece, snippet));
             if (shell.status(snippet).isActive()) {
                 declared.add(snippet);
                 Optional<Failure> reserved = namesakes.refused(snippet);
@@ -311,7 +310,7 @@ final class Evaluator {
     }
 
     private Failure unresolved(DeclarationSnippet snippet) {
-        Failure failure = errors.unresolved(shell, snippet);
+        Failure failure = errors.unresolved(snippet);
         List<String> lines = new ArrayList<>(failure.lines());
         lines.addAll(declarations.explain(snippet));
         return new Failure(failure.name(), failure.message(), lines);

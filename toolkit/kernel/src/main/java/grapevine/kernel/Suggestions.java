@@ -1,18 +1,19 @@
 package grapevine.kernel;
 
+import grapevine.kernel.internal.advice.Habit;
 import grapevine.kernel.internal.advice.InferenceAdvice;
+import grapevine.kernel.internal.advice.Problem;
 import grapevine.kernel.internal.advice.PythonAdvice;
 import grapevine.kernel.internal.advice.TrialCompiler;
 import grapevine.kernel.internal.advice.WindowsPath;
 import grapevine.kernel.internal.docs.Spelling;
 import grapevine.kernel.internal.docs.Types;
 import grapevine.kernel.internal.jshell.Dependencies;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,8 +22,6 @@ import javax.lang.model.SourceVersion;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.util.ElementFilter;
-import jdk.jshell.DeclarationSnippet;
-import jdk.jshell.Diag;
 import jdk.jshell.SourceCodeAnalysis;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +31,7 @@ final class Suggestions {
     private static final Logger LOG = LoggerFactory.getLogger("grapevine.kernel");
 
     private static final Pattern SYMBOL = Pattern.compile("symbol:\\s+(\\w+) ([\\w$]+)");
-    private static final Pattern MEMBER_OF_SOMETHING = Pattern.compile("location: +\\w+ +\\S");
+    private static final Pattern QUALIFIER = Pattern.compile("\\s*(\\.|::)");
     private static final Pattern MEMBER = Pattern.compile("\\s*\\.\\s*\\w+");
     private static final Pattern AMBIGUOUS =
             Pattern.compile("both (?:class|@?interface|enum|record) (\\S+) in \\S+ and \\S+ (\\S+) in \\S+ match");
@@ -69,17 +68,15 @@ final class Suggestions {
         }
 
         /** The lines to show after an error's message. */
-        List<String> of(Diag problem) {
-            return windowsPath(problem)
-                    .map(List::of)
-                    .orElseGet(() -> lines(piece, problem, pythonHint(problem.getPosition()), () -> apiHints(problem)));
+        List<String> of(Problem problem) {
+            return windowsPath(problem).map(List::of).orElseGet(() -> lines(this, problem));
         }
 
         /** The one line that replaces an error's message and its hints, if there is one. */
-        Optional<String> instead(Diag problem) {
+        Optional<String> instead(Problem problem) {
             if (Warnings.GRADED) return Optional.empty(); // it might quote the arguments of a hidden test
-            int caret = (int) problem.getPosition();
-            String message = problem.getMessage(Locale.ENGLISH);
+            int caret = problem.caret();
+            String message = problem.message();
             return ask(
                     advice -> InferenceAdvice.of(compiler, piece.source(), caret, message)
                             .or(() -> NO_GENERIC_FIT.matcher(message).find()
@@ -88,36 +85,46 @@ final class Suggestions {
                     Optional.empty());
         }
 
-        private List<String> apiHints(Diag problem) {
+        private List<String> apiHints(Problem problem) {
             if (Warnings.GRADED) return List.of(); // they might quote the arguments of a hidden test
             return ask(
-                    advice -> advice.callAt((int) problem.getPosition())
+                    advice -> advice.callAt(problem.caret())
                             .map(call -> new ApiHints(types).of(call))
                             .orElse(List.of()),
                     List.of());
         }
 
         /** Whether the errors after this one only follow from it. */
-        boolean explainsAll(Diag problem) {
+        boolean explainsAll(Problem problem) {
             return windowsPath(problem).isPresent()
-                    || (pythonHint(problem.getPosition()).isPresent() && python.isForeign());
+                    || (pythonHint(problem.caret()).isPresent() && python.isForeign());
         }
 
-        private Optional<String> windowsPath(Diag problem) {
-            return ESCAPES.contains(problem.getCode())
-                    ? WindowsPath.advice(piece.source(), problem.getPosition())
+        private Optional<String> windowsPath(Problem problem) {
+            return ESCAPES.contains(problem.key())
+                    ? WindowsPath.advice(piece.source(), problem.caret())
                     : Optional.empty();
         }
 
-        /** The hint for names such as {@code True}, for which a declaration would otherwise wait. */
-        List<String> ofMissingNames() {
-            if (Warnings.GRADED) return List.of(); // these lines are printed, and might quote a hidden test
-            return ask(PythonAdvice::all, List.of());
+        /** The errors of a declaration that waits for these names. */
+        List<Problem> missing(List<String> names) {
+            return ask(PythonAdvice::missingNames, List.<Problem>of()).stream()
+                    .filter(problem -> missingName(problem).map(names::contains).orElse(true))
+                    .toList();
+        }
+
+        private List<String> variables(Problem problem, boolean inScope) {
+            return ask(advice -> advice.variables(problem.start(), inScope), List.of());
+        }
+
+        /** The name that an error misses, unless it is a member of something. */
+        Optional<String> bareName(Problem problem) {
+            return missingName(problem).filter(name -> isBare(piece, problem, name));
         }
 
         /** The hint for Python at this offset. */
-        Optional<String> pythonHint(long offset) {
-            return ask(advice -> advice.at((int) offset), Optional.empty());
+        Optional<String> pythonHint(int offset) {
+            return ask(advice -> advice.at(offset), Optional.empty());
         }
 
         /** If the search for advice fails, the compiler's error is still shown. */
@@ -133,9 +140,10 @@ final class Suggestions {
     }
 
     /** The hint for Python, a library's call, a missing import, the nearest name, or what to run first. */
-    private List<String> lines(
-            Piece piece, Diag problem, Optional<String> pythonHint, Supplier<List<String>> apiHints) {
-        String message = problem.getMessage(Locale.ENGLISH);
+    private List<String> lines(ForPiece advice, Problem problem) {
+        Piece piece = advice.piece;
+        Optional<String> pythonHint = advice.pythonHint(problem.caret());
+        String message = problem.message();
         if (message.startsWith(RECORD) && message.contains("stronger access"))
             return List.of("records of cells are public: write public before the constructor");
         if (pythonHint.isEmpty()
@@ -147,14 +155,11 @@ final class Suggestions {
         if (both.find())
             return List.of("choose one: import " + both.group(1) + ";", "or: import " + both.group(2) + ";");
         Matcher symbol = SYMBOL.matcher(message);
-        if (!symbol.find()) return pythonHint.map(List::of).orElseGet(apiHints);
+        if (!symbol.find()) return pythonHint.map(List::of).orElseGet(() -> advice.apiHints(problem));
         String name = symbol.group(2);
-        Optional<List<String>> keyword =
-                KeywordArguments.explain(analysis, piece.source(), (int) problem.getStartPosition(), name);
+        Optional<List<String>> keyword = KeywordArguments.explain(analysis, piece.source(), problem.start(), name);
         if (keyword.isPresent()) return keyword.get();
-        boolean ofCells = !MEMBER_OF_SOMETHING.matcher(message).find();
-        Optional<DeclarationSnippet> waiting = ofCells ? dependencies.waiting(name) : Optional.empty();
-        if (waiting.isPresent()) return ofUnresolved(waiting.get());
+        boolean ofCells = isBare(piece, problem, name);
         if (pythonHint.isPresent())
             return Stream.concat(pythonHint.stream(), misspeltTarget(piece, problem, name).stream())
                     .toList();
@@ -162,11 +167,19 @@ final class Suggestions {
         if (method && ofCells && name.equals("printf")) return List.of("did you mean System.out.printf?");
         Optional<Element> called = method && ofCells && isCapital(name) ? compiler.type(name) : Optional.empty();
         if (called.isPresent()) return List.of(construction(called.get()));
-        List<String> calls = apiHints.get();
+        if (method && ofCells && Dependencies.declaresType(piece.source(), name))
+            return List.of(Habit.NEW.rule() + ": new " + name + "(...)");
+        List<String> calls = advice.apiHints(problem);
         if (!calls.isEmpty()) return calls;
-        List<String> imports = method && !ofCells ? List.of() : imports(name);
-        if (!imports.isEmpty()) return imports;
-        Set<String> names = names(piece, problem, symbol.group(1), name);
+        boolean variable = ofCells && symbol.group(1).equals("variable");
+        if (variable && advice.variables(problem, false).contains(name))
+            return List.of(name + " exists only inside the block or method that declares it");
+        boolean value = variable
+                && !QUALIFIER.matcher(piece.source().substring(problem.end())).lookingAt();
+        List<String> meant = ofCells && isCapital(name) && !value ? typesNamed(name) : List.of();
+        if (!meant.isEmpty()) return meant;
+        Set<String> names = new HashSet<>(names(piece, problem, symbol.group(1), name));
+        if (variable) names.addAll(advice.variables(problem, true));
         return Spelling.nearest(name, names, 3)
                 .map(nearest -> List.of("did you mean " + nearest + "?"))
                 .orElse(ofCells ? List.of(name + " is not there yet: run the cell that makes it first") : List.of());
@@ -178,32 +191,32 @@ final class Suggestions {
                 && ElementFilter.constructorsIn(type.getEnclosedElements()).stream()
                         .anyMatch(constructor -> constructor.getModifiers().contains(Modifier.PUBLIC));
         return constructible
-                ? "a constructor needs new: new " + type.getSimpleName() + "(...)"
+                ? Habit.NEW.rule() + ": new " + type.getSimpleName() + "(...)"
                 : type.getSimpleName() + " is a type without a public constructor; Tab after a dot lists its methods";
     }
 
     /** An assignment may lack {@code var} or misspell a variable; {@code run2} is no misspelling of {@code run}. */
-    private Optional<String> misspeltTarget(Piece piece, Diag problem, String name) {
+    private Optional<String> misspeltTarget(Piece piece, Problem problem, String name) {
         if (!name.matches("\\D{4,}") || !piece.source().matches("(?s)" + Pattern.quote(name) + "\\s*=[^=].*"))
             return Optional.empty();
         return Spelling.nearest(name, names(piece, problem, "variable", name), 1)
                 .map(nearest -> "or did you mean " + nearest + "?");
     }
 
-    /** A line that says what a declaration lacks, the same for those that it waits for, and the imports that may help. */
-    List<String> ofUnresolved(DeclarationSnippet snippet) {
-        List<DeclarationSnippet> chain = dependencies.chain(snippet);
-        Stream<String> imports = chain.stream()
-                .flatMap(link -> dependencies.missing(link).stream())
-                .distinct()
-                .filter(name -> dependencies.waiting(name).isEmpty())
-                .flatMap(name -> imports(name).stream());
-        return Stream.concat(chain.stream().map(dependencies::describe), imports)
-                .toList();
+    /** The types that a name may mean: those inside the cells' own, or else those that can be imported. */
+    private List<String> typesNamed(String name) {
+        List<String> own = dependencies.typesAround(name);
+        if (own.isEmpty()) return importLines(types.worthImporting(name));
+        return List.of("did you mean " + own.getLast() + "." + name + "?");
     }
 
-    private List<String> imports(String name) {
-        return isCapital(name) ? importLines(types.importable(name)) : List.of();
+    private static Optional<String> missingName(Problem problem) {
+        return SYMBOL.matcher(problem.message()).results().findFirst().map(symbol -> symbol.group(2));
+    }
+
+    private static boolean isBare(Piece piece, Problem problem, String name) {
+        return problem.end() - problem.start() == name.length()
+                && piece.source().startsWith(name, problem.start());
     }
 
     /** The lines that propose to import the first few of these types. */
@@ -215,8 +228,8 @@ final class Suggestions {
     }
 
     /** The names that could replace this one. */
-    private Set<String> names(Piece piece, Diag problem, String kind, String name) {
-        int at = piece.source().indexOf(name, (int) Math.max(0, problem.getStartPosition()));
+    private Set<String> names(Piece piece, Problem problem, String kind, String name) {
+        int at = piece.source().indexOf(name, problem.start());
         if (at < 0) return Set.of();
         String rest = piece.source().substring(at + name.length());
         String before = piece.source().substring(0, at);
@@ -225,6 +238,7 @@ final class Suggestions {
         return Stream.concat(completions(before), onValue.stream().flatMap(this::completions))
                 .filter(n -> !n.equals(name))
                 .filter(n -> !kind.equals("variable") || isValue(n, name, rest))
+                .filter(n -> !kind.equals("method") || !isCapital(n) || isCapital(name))
                 .collect(Collectors.toSet());
     }
 

@@ -1,11 +1,13 @@
 package grapevine.kernel;
 
+import grapevine.kernel.internal.advice.ExceptionAdvice;
 import grapevine.kernel.internal.jshell.Failure;
 import grapevine.kernel.internal.values.Linker;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -31,16 +33,29 @@ final class Trace {
     /** Describes an exception with its causes and suppressed exceptions. */
     Failure describe(Throwable thrown) {
         List<String> lines = new ArrayList<>(heading(thrown));
-        boolean mistake = isMistake(thrown, false);
+        Optional<String> remedy = remedy(thrown);
+        boolean mistake = remedy.isPresent() || isMistake(thrown, false);
         lines.addAll(placesAndSuppressed(thrown, mistake));
+        remedy.ifPresent(lines::add);
         Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         seen.add(thrown);
         for (Throwable cause = thrown.getCause(); cause != null && seen.add(cause); cause = cause.getCause()) {
             lines.add("caused by " + Failure.bold(type(cause)) + ": " + message(cause));
             mistake = isMistake(cause, mistake);
             lines.addAll(placesAndSuppressed(cause, mistake));
+            remedy(cause).ifPresent(lines::add);
         }
         return new Failure(type(thrown), message(thrown), lines);
+    }
+
+    /** What to do about an exception that Java itself has thrown at a line of a cell. */
+    private Optional<String> remedy(Throwable thrown) {
+        return frames(thrown).stream()
+                .dropWhile(frame -> frame.getClassName().startsWith("java.util."))
+                .findFirst()
+                .filter(Origins::isOwn)
+                .flatMap(origins::place)
+                .flatMap(place -> ExceptionAdvice.of(thrown, message(thrown), place.text()));
     }
 
     private boolean isMistake(Throwable thrown, boolean explained) {

@@ -178,7 +178,13 @@ public class EvaluatorTest {
     @Test
     void aMissingDeclarationIsNamedWhenItIsNeeded() {
         assertEquals(
-                "Unresolved: early cannot be used yet: it needs method late()",
+                """
+                Unresolved in cell N, line 1: early cannot be used yet: it needs method late()
+                    int early() { return late(); }
+                                         ^^^^
+                cannot find symbol
+                  symbol:   method late()
+                late is not there yet: run the cell that makes it first""",
                 failure("int early() { return late(); }\nearly()"));
         assertEquals(4, value("int late() { return 4; }\nearly()"));
     }

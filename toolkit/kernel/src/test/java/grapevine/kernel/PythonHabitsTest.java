@@ -166,12 +166,12 @@ class PythonHabitsTest {
                 .orElse("");
     }
 
-    private static List<String> advice(String code) {
+    private static List<Habit> advice(String code) {
         String failure = failure(code);
         assertNotEquals("", failure);
         return failure.lines()
-                .filter(line -> Stream.of(Habit.values())
-                        .anyMatch(habit -> line.startsWith(habit.explanation().replaceFirst(", for example.*", ""))))
+                .flatMap(line -> Stream.of(Habit.values())
+                        .filter(habit -> line.equals(habit.explanation()) || line.startsWith(habit.rule() + ":")))
                 .toList();
     }
 
@@ -187,11 +187,7 @@ class PythonHabitsTest {
     @MethodSource("explained")
     @Tag("slow")
     void aLineOfPythonGetsItsHints(String python, String habits) {
-        assertEquals(
-                Stream.of(habits.split(","))
-                        .map(name -> Habit.valueOf(name).explanation())
-                        .toList(),
-                advice(python));
+        assertEquals(Stream.of(habits.split(",")).map(Habit::valueOf).toList(), advice(python));
     }
 
     @ParameterizedTest
@@ -233,9 +229,9 @@ class PythonHabitsTest {
     @Tag("slow")
     void eachLineOfAMethodGetsItsHint() {
         assertEquals(
-                List.of(Habit.VAR.explanation(), Habit.OPERATOR.explanation()),
+                List.of(Habit.VAR, Habit.OPERATOR),
                 advice("Tensor step(Tensor A) {~  B = A.neg();~  return B.sub(0.1 * A);~}"));
-        assertEquals(List.of(Habit.BOOLEAN.explanation()), advice("boolean yes() {~return True;~}~yes()"));
+        assertEquals(List.of(Habit.BOOLEAN), advice("boolean yes() {~return True;~}~yes()"));
     }
 
     @Test
@@ -255,7 +251,7 @@ class PythonHabitsTest {
     @Test
     void aTypeThatIsCalledIsNotSaidToBeMissing() {
         assertTrue(failure("Rate(name)").endsWith("a constructor needs new: new Rate(...)"));
-        assertTrue(failure("ArrayList()").endsWith("a constructor needs new: new ArrayList(...)"));
+        assertTrue(failure("ArrayList()").endsWith("a constructor needs new: new ArrayList()"));
         assertTrue(failure("List(1)").contains("List is a type without a public constructor"));
         assertTrue(failure("ReentrantLock()").endsWith("perhaps: import java.util.concurrent.locks.ReentrantLock;"));
     }

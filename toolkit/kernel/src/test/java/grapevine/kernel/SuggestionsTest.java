@@ -75,7 +75,11 @@ class SuggestionsTest {
     void aDeclarationThatWaitsForATypeSuggestsItsImport() {
         assertEquals(
                 """
-                Unresolved: held cannot be used yet: it needs class ReentrantLock
+                Unresolved in cell, line 1: held cannot be used yet: it needs class ReentrantLock
+                    boolean held() { return new ReentrantLock().isLocked(); }
+                                                ^^^^^^^^^^^^^
+                cannot find symbol
+                  symbol:   class ReentrantLock
                 perhaps: import java.util.concurrent.locks.ReentrantLock;""",
                 failure("boolean held() { return new ReentrantLock().isLocked(); }\nheld()"));
     }
@@ -89,7 +93,12 @@ class SuggestionsTest {
                         ^^^^
                 cannot find symbol
                   symbol:   class Dice
-                Dice cannot be used yet: it needs class RandomGenerator
+                Unresolved in cell, line 1: Dice cannot be used yet: it needs class RandomGenerator
+                    record Dice(RandomGenerator random) {}
+                                ^^^^^^^^^^^^^^^
+                cannot find symbol
+                  symbol:   class RandomGenerator
+                  location: class Dice
                 perhaps: import java.util.random.RandomGenerator;""",
                 failure("record Dice(RandomGenerator random) {}\nnew Dice(null)"));
     }
@@ -98,10 +107,10 @@ class SuggestionsTest {
     void whatWaitsIsFollowedToWhatIsMissing() {
         String chain = failure(
                 "record Inner(Phaser p, Outer o) {}\nrecord Outer(Inner i) {}\nint use(Outer o) { return 1; }\nuse(null)");
-        assertTrue(chain.contains("\nuse cannot be used yet: it needs class Outer\n"), chain);
+        assertTrue(chain.contains(": use cannot be used yet: it needs class Outer\n"), chain);
         assertTrue(chain.contains("\nperhaps: import java.util.concurrent.Phaser;"), chain);
         String variable = failure("Qwxyz thing;\nthing.toString()");
-        assertTrue(variable.endsWith("\nthing cannot be used yet: it needs class Qwxyz"), variable);
+        assertTrue(variable.contains(": thing cannot be used yet: it needs class Qwxyz\n    Qwxyz thing;\n"), variable);
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.dflib.jjava.jupyter.kernel.display.mime.MIMEType;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -156,6 +157,22 @@ class ToolkitGuessesTest {
         String error = notebook.failure("Sweep.of(experiment).vary(\"H\", (e, h) -> e.localSteps(h), 1, 2.5)")
                 .plain();
         assertFalse(error.contains("write 1.0"), error);
+    }
+
+    @Test
+    void whatTheToolkitHidesIsNotProposedForImport() {
+        String error = notebook.failure("Matrix.zeros(2)").plain();
+        assertFalse(error.contains("import grapevine"), error);
+    }
+
+    @Test
+    void shiftTabExplainsTheMethodsOfAnArray() {
+        String text = new Inspector(notebook.evaluator)
+                .inspect("X.mul", 5, false)
+                .orElseThrow()
+                .getData(MIMEType.TEXT_PLAIN)
+                .toString();
+        assertTrue(text.contains("Multiplies this NDArray by a number element-wise"), text);
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
@@ -46,9 +47,6 @@ final class Compilation {
         trees = Trees.instance(task);
     }
 
-    /** An error, with the compiler's key for its kind, such as {@code compiler.err.cant.resolve}. */
-    record Problem(String key, int start, int end, int caret) {}
-
     /** Resolves names and types, which costs much more than parsing. */
     Compilation attribute() {
         try {
@@ -63,7 +61,11 @@ final class Compilation {
         return problems.getDiagnostics().stream()
                 .filter(d -> d.getKind() == Diagnostic.Kind.ERROR)
                 .map(d -> new Problem(
-                        d.getCode(), inCode(d.getStartPosition()), inCode(d.getEndPosition()), inCode(d.getPosition())))
+                        d.getCode(),
+                        inCode(d.getStartPosition()),
+                        inCode(d.getEndPosition()),
+                        inCode(d.getPosition()),
+                        d.getMessage(Locale.ENGLISH).replaceAll("REPL\\.Trial\\$\\.?", "")))
                 .toList();
     }
 
@@ -108,6 +110,11 @@ final class Compilation {
 
     String code() {
         return code;
+    }
+
+    /** The code with a text instead of the trees from the first to the last. */
+    String replacing(Tree first, Tree last, String text) {
+        return code.substring(0, start(first)) + text + code.substring(end(last));
     }
 
     /** The source of a tree, on one line. */

@@ -28,7 +28,7 @@ public record FailedCall(
     private static final String OF_CALLS = "compiler\\.err\\.(cant\\.(resolve|apply)|report\\.access|not\\.def\\.public"
             + "|abstract\\.cant\\.be\\.instantiated|non-static\\.cant|invalid\\.mref).*";
 
-    static Optional<FailedCall> behind(Compilation code, Compilation.Problem error) {
+    static Optional<FailedCall> behind(Compilation code, Problem error) {
         Optional<TreePath> underlined = code.underlined(error);
         if (error.key().matches(OF_CALLS))
             return underlined.map(FailedCall::withArguments).flatMap(path -> of(code, path));
@@ -38,7 +38,7 @@ public record FailedCall(
     }
 
     /** The call whose types the compiler could not infer. It blames the whole call, its name, or an argument. */
-    static Optional<FailedCall> notInferred(Compilation code, Compilation.Problem error) {
+    static Optional<FailedCall> notInferred(Compilation code, Problem error) {
         return code.underlined(error)
                 .filter(path -> path.getLeaf() instanceof MethodInvocationTree)
                 .flatMap(path -> of(code, path))

@@ -60,6 +60,11 @@ public enum Habit {
         this.example = example;
     }
 
+    /** What Java does instead. */
+    public String rule() {
+        return rule;
+    }
+
     /** The rule with its example. */
     public String explanation() {
         return example.isEmpty() ? rule : rule + ", for example: " + example;

@@ -114,10 +114,7 @@ public final class InferenceAdvice {
     }
 
     private boolean helps(Tree first, Tree last, String replacement) {
-        String repaired = code.code().substring(0, code.start(first))
-                + replacement
-                + code.code().substring(code.end(last));
-        return compiler.parse(repaired)
+        return compiler.parse(code.replacing(first, last, replacement))
                 .filter(trial ->
                         trial.attribute().errors().size() < code.errors().size())
                 .isPresent();

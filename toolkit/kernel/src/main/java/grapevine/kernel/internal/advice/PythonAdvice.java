@@ -1,19 +1,23 @@
 package grapevine.kernel.internal.advice;
 
+import com.sun.source.tree.VariableTree;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Gives a fixed hint for each error that comes from a habit of Python. An instance serves one piece of code. */
+/** Answers an error with the corrected code, or with a fixed hint if it comes from a habit of Python. An instance serves one piece of code. */
 public final class PythonAdvice {
     private static final Pattern WORD_AND_NAMES = Pattern.compile("(?:not|print|del) +\\p{javaJavaIdentifierStart}");
 
+    private final TrialCompiler compiler;
     private final String source;
     private final PythonSyntax syntax;
     private final Optional<Compilation> parsed;
 
     public PythonAdvice(TrialCompiler compiler, String source) {
+        this.compiler = compiler;
         this.source = source;
         syntax = new PythonSyntax(new SourceText(source));
         parsed = readsAsDeclaration(source)
@@ -33,43 +37,55 @@ public final class PythonAdvice {
 
     /** The hint for the error with its caret at this offset. */
     public Optional<String> at(int caret) {
-        return syntax.command().or(() -> habit(caret)).map(Habit::explanation);
+        return syntax.command()
+                .map(Habit::explanation)
+                .or(() -> find(caret, (code, error) -> new Corrections(compiler, code).of(error)))
+                .or(() -> habit(caret).map(Habit::explanation));
     }
 
     private Optional<Habit> habit(int caret) {
         if (parsed.isEmpty())
             return syntax.inLine(SourceText.line(
                     source, Math.min(caret, source.stripTrailing().length())));
-        return parsed.get().errors().stream()
-                .filter(error -> error.caret() == caret)
-                .flatMap(error -> new PythonExpressions(parsed.get()).behind(error).stream())
-                .findFirst();
+        return find(caret, (code, error) -> new PythonExpressions(code).behind(error));
     }
 
-    /** The hints for all errors of code that parses. */
-    public List<String> all() {
+    /** The names that the code lacks. JShell accepts a declaration with such errors, and does not say where they are. */
+    public List<Problem> missingNames() {
         return parsed.stream()
                 .flatMap(code -> code.errors().stream())
-                .flatMap(error -> at(error.caret()).stream())
-                .distinct()
+                .filter(Problem::isMissingName)
+                .toList();
+    }
+
+    /** The variables that the code declares before an offset: those that are still in scope there, or the others. */
+    public List<String> variables(int offset, boolean inScope) {
+        return parsed.stream()
+                .flatMap(code -> code.paths().stream()
+                        .filter(path -> code.start(path.getLeaf()) < offset
+                                && inScope
+                                        == (offset
+                                                < code.end(path.getParentPath().getLeaf()))))
+                .flatMap(path -> path.getLeaf() instanceof VariableTree variable
+                        ? Stream.of(variable.getName().toString())
+                        : Stream.empty())
                 .toList();
     }
 
     /** The call behind the error with its caret at this offset, from the compilation that the hints use. */
     public Optional<FailedCall> callAt(int caret) {
-        return callAt(caret, FailedCall::behind);
+        return find(caret, FailedCall::behind);
     }
 
     /** The call whose types could not be inferred, for the error with its caret at this offset. */
     public Optional<FailedCall> genericCallAt(int caret) {
-        return callAt(caret, FailedCall::notInferred);
+        return find(caret, FailedCall::notInferred);
     }
 
-    private Optional<FailedCall> callAt(
-            int caret, BiFunction<Compilation, Compilation.Problem, Optional<FailedCall>> find) {
+    private <T> Optional<T> find(int caret, BiFunction<Compilation, Problem, Optional<T>> search) {
         return parsed.flatMap(code -> code.errors().stream()
                 .filter(error -> error.caret() == caret)
-                .flatMap(error -> find.apply(code, error).stream())
+                .flatMap(error -> search.apply(code, error).stream())
                 .findFirst());
     }
 }

@@ -21,7 +21,7 @@ import javax.lang.model.util.ElementFilter;
 record PythonExpressions(Compilation code) {
     private static final String MODULES = "torch|nn|optim|tf|keras|jax|jnp|sklearn|scipy|fl|flwr|plt|sns|pd|nx";
 
-    Optional<Habit> behind(Compilation.Problem error) {
+    Optional<Habit> behind(Problem error) {
         return code.underlined(error).map(path -> habit(error.key(), path));
     }
 

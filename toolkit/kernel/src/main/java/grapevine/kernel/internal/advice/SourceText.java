@@ -42,8 +42,11 @@ record SourceText(String code, String mask) {
 
     /** Whether all strings and brackets are closed. Otherwise the mask cannot be trusted. */
     boolean isBalanced() {
-        return IntStream.range(0, mask.length()).map(this::nesting).sum() == 0
-                && find("\"+").allMatch(string -> group(string, 0).matches("(?s)\".*\""));
+        return IntStream.range(0, mask.length()).map(this::nesting).sum() == 0 && hasClosedStrings();
+    }
+
+    boolean hasClosedStrings() {
+        return find("\"+").allMatch(string -> group(string, 0).matches("(?s)\".*\""));
     }
 
     /** 1 at an opening bracket, -1 at a closing one, otherwise 0. */

@@ -70,6 +70,25 @@ public final class Types {
         return index.named(simple, added.get(), limits.apply(IF_NEEDED));
     }
 
+    /**
+     * Those of them that a user may mean: of the JDK, of a jar that a cell has added, or of a library that the cells import
+     * from. What such a library only depends on is left out, and so are hidden types and the insides of Swing.
+     */
+    public List<String> worthImporting(String simple) {
+        HiddenNames hidden = HiddenNames.read(loader);
+        Set<String> roots = shell.imports().map(line -> root(line.fullname())).collect(Collectors.toSet());
+        return importable(simple).stream()
+                .filter(name -> name.matches("javax?\\..*")
+                        || roots.contains(root(name))
+                        || ClassLoader.getSystemResource(name.replace('.', '/') + ".class") == null)
+                .filter(name -> !hidden.covers(name) && !name.matches("javax\\.swing\\.[a-z].*"))
+                .toList();
+    }
+
+    private static String root(String name) {
+        return name.replaceFirst("\\..*", "");
+    }
+
     /** The types whose simple names begin with the prefix. */
     public List<String> beginningWith(String prefix) {
         return index.beginningWith(prefix, added.get(), limits.apply(IF_OPTIONAL));

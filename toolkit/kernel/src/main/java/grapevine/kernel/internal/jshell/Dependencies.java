@@ -1,8 +1,8 @@
 package grapevine.kernel.internal.jshell;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import jdk.jshell.DeclarationSnippet;
@@ -28,13 +28,18 @@ public final class Dependencies {
                 .findFirst();
     }
 
-    /** The declaration, and then those that it waits for, directly or not. */
-    public List<DeclarationSnippet> chain(DeclarationSnippet first) {
-        List<DeclarationSnippet> chain = new ArrayList<>(List.of(first));
-        for (int i = 0; i < chain.size(); i++)
-            for (String name : missing(chain.get(i)))
-                waiting(name).filter(next -> !chain.contains(next)).ifPresent(chain::add);
-        return chain;
+    /** The types of the cells inside which a type of this name is declared, the latest last. */
+    public List<String> typesAround(String name) {
+        return shell.types()
+                .filter(type -> !type.name().equals(name) && declaresType(type.source(), name))
+                .map(DeclarationSnippet::name)
+                .toList();
+    }
+
+    public static boolean declaresType(String source, String name) {
+        return Pattern.compile("\\b(record|class|interface|enum)\\s+" + Pattern.quote(name) + "\\b")
+                .matcher(source)
+                .find();
     }
 
     /** The names that a declaration lacks; JShell writes {@code class A}, {@code variable a} or {@code method a(int)}. */
