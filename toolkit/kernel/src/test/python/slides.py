@@ -18,7 +18,7 @@ from nbformat import NotebookNode
 from nbformat.v4 import new_code_cell, new_markdown_cell, new_notebook, new_output
 from playwright.sync_api import sync_playwright
 
-from effort import LONG, PATIENCE, load_tests  # noqa: F401
+from effort import LONG, PATIENCE, load_tests, long  # noqa: F401
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "wheel"))
 from grapevine_kernel import cli  # noqa: E402
@@ -118,6 +118,35 @@ class Exported(unittest.TestCase):
     def test_a_page_keeps_an_explanation_folded(self) -> None:
         self.open(self.own(text("<details>\n<summary>Later</summary>\n\nIt is even.\n\n</details>")))
         self.assertEqual((1, False), (self.page.get_by_text("It is even.").count(), self.page.get_by_text("It is even.").is_visible()))
+
+    def test_a_page_keeps_a_collapsed_output_folded(self) -> None:
+        result = shows({"text/plain": "It is 42."})
+        result.metadata.update(jupyter={"outputs_hidden": True})
+        self.open(self.own(result))
+        self.assertFalse(self.page.get_by_text("It is 42.").is_visible())
+        self.page.get_by_text("Output").click()
+        self.assertTrue(self.page.get_by_text("It is 42.").is_visible())
+
+    def test_a_link_leads_to_an_exported_page_or_becomes_text(self) -> None:
+        own = self.own(text("[next](more/b%20c.ipynb#End), [absent](other.ipynb), [manual](../a.md) and [web](https://example.org)"))
+        (self.folder / "more").mkdir()
+        nbformat.write(new_notebook(cells=[text("# End")]), self.folder / "more/b c.ipynb")
+        for options, suffix in ((), ".html"), (("--slides",), ".slides.html"):
+            _, (first, _) = self.export(str(own), str(self.folder / "more"), *options)
+            self.page.goto(Path(first).as_uri())
+            links = self.page.evaluate("[...document.querySelectorAll('p a')].map(a => a.getAttribute('href'))")
+            self.assertEqual([f"more/b%20c{suffix}#End", "https://example.org"], links)
+            self.assertIn("next, absent, manual and web", self.page.text_content("body"))
+
+    @long
+    def test_a_question_stands_on_the_slide_of_the_code_that_it_asks_about(self) -> None:
+        for lesson in LESSONS:
+            slides = [" ".join(slide["body"].split()) for slide in self.slides(lesson)]
+            asked = [code for question, code in pairwise(nbformat.read(lesson, 4).cells) if "**Before you run" in question.source]
+            for slide, code in zip([slide for slide in slides if "Before you run" in slide], asked, strict=True):
+                if slide_type(code) == "fragment":
+                    with self.subTest(lesson.name):
+                        self.assertIn(" ".join(code.source.split()), slide)
 
     def test_what_is_too_long_for_a_slide_goes_on_and_loses_nothing(self) -> None:
         def many(pattern: str) -> str:

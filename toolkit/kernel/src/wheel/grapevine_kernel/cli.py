@@ -169,15 +169,15 @@ def export(installation: Installation, arguments: Sequence[str]) -> int:
         parser.error(str(error))
     write, suffix = (write_slides, ".slides.html") if options.slides else (write_page, ".html")
     common, failed = os.path.commonpath([path.parent for path in paths]), False  # below it, they keep their folders
-    for path in paths:
+    pages = {path: options.output / path.relative_to(common).with_suffix(suffix) for path in paths}
+    for path, page in pages.items():
         try:
             notebook = nbformat.read(path, as_version=4)
         except UNREADABLE as error:
             print(f"{path} cannot be read as a notebook: {error}", file=sys.stderr)
             failed = True
             continue
-        page = options.output / path.relative_to(common).with_suffix(suffix)
-        write(notebook, page, path.parent, not options.no_code)
+        write(notebook, page, path.parent, not options.no_code, pages)
         print(page)
     return int(failed)
 

@@ -6,7 +6,7 @@
   const SHORT = 200; // letters that are too few for a slide of their own
   const CODE = {least: 19, most: 28}, ZOOM = {markup: 2.2, picture: 2.5, least: 1.4};
   const BEGINS = ['slide', 'subslide'];
-  const COST = {passed: 10, codeAlone: 12, wrongOutput: 15, wordsAlone: 30}; // one more slide costs 1
+  const COST = {passed: 10, codeAlone: 12, wrongOutput: 15, wordsAlone: 30, questionAlone: 25}; // one more slide costs 1
   const deck = document.getElementById('deck'), cells = document.getElementById('cells');
   const all = (parent, selector) => [...parent.querySelectorAll(selector)];
   const high = element => element.getBoundingClientRect().height;
@@ -18,6 +18,7 @@
   }
 
   // ---- blocks: paragraphs, code and outputs. One that has "step" waits for a key, and "start" begins a slide.
+  // One that has "asked" begins a cell whose result the text before it asks for.
 
   function block(content, kind = '') {
     const image = content.querySelector('img'), heading = /^H\d$/.test(content.tagName);
@@ -60,7 +61,7 @@
     });
     blocks.forEach((part, k) => Object.assign(part, {inner: k > 0, start: !declared && part.heading}));
     if (blocks.length && BEGINS.includes(type)) blocks[0].start = true;
-    if (blocks.length && type === 'fragment') blocks[0].step = true;
+    if (blocks.length && type === 'fragment') Object.assign(blocks[0], {step: true, asked: 'hidden' in cell.dataset});
     return blocks;
   }
 
@@ -189,6 +190,7 @@
     const [first, ...others] = blocks, last = blocks.at(-1);
     if (others.some((part, k) => part.start && part.heading && !(part.inner && blocks[k].heading))) return Infinity;
     const breaks = 1 + COST.passed * others.filter(part => part.start).length + (first.inner && !first.step && !first.image ? 0.3 : 0)
+        + (first.asked && first.code ? COST.questionAlone : 0)
         + (last.heading || last.label ? 5 : 0) + (last.answered && blocks.some(part => part.output) ? COST.wrongOutput : 0);
     if (blocks.some(part => part.image)) {
       const lost = 1 - share(blocks), crowded = Math.max(0, sum(blocks.filter(part => !part.image), 'caption') - CAPTION) / 40;

@@ -8,7 +8,7 @@ from nbformat import NotebookNode
 from pygments.formatters import HtmlFormatter  # type: ignore[import-untyped]
 
 from .formulas import PLACE
-from .page import write
+from .page import Pages, write
 
 HERE = Path(__file__).parent
 _TEMPLATE = """{% extends 'base.html.j2' %}
@@ -31,7 +31,7 @@ _PROGRESS = re.compile(r"(.* · )?rounds? \d[^·\n]* · .*\d (s|min)")  # a run'
 _PLOTLY = re.compile(r"<script>// One output brings plotly\.js.*?</script>", re.DOTALL)
 
 
-def write_slides(notebook: NotebookNode, page: Path, folder: Path | None = None, code: bool = True) -> None:
+def write_slides(notebook: NotebookNode, page: Path, folder: Path | None = None, code: bool = True, pages: Pages | None = None) -> None:
     """The images that its text names are taken from the folder, if there is one."""
     shown = copy.deepcopy(notebook)
     shown.metadata.pop("widgets", None)  # nothing would answer their controls
@@ -42,7 +42,7 @@ def write_slides(notebook: NotebookNode, page: Path, folder: Path | None = None,
     # A chart without a still picture needs plotly.js, which any other chart may have brought.
     plotly = max(_PLOTLY.findall(_markup(notebook)), key=len, default="") if _PLOTLY.search(_markup(shown)) else ""
     style = (HERE / "slides.css").read_text("utf-8") + HtmlFormatter().get_style_defs(".highlight")
-    write(_TEMPLATE, shown, page, folder, code, style=style, script=(HERE / "slides.js").read_text("utf-8"), plotly=plotly)
+    write(_TEMPLATE, shown, page, folder, code, pages, style=style, script=(HERE / "slides.js").read_text("utf-8"), plotly=plotly)
 
 
 def _markup(notebook: NotebookNode) -> str:
