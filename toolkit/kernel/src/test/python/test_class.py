@@ -196,6 +196,33 @@ class WhatIsHandedIn(Course):
         self.assertEqual(["ada/1.ipynb", "ada/1.json", "b.zip/b.ipynb"], self.column("submission", "in/graded/points.csv"))
         self.assertEqual(["1.ipynb", "1.json.ipynb"], sorted(os.listdir("in/graded/ada")))
 
+    def test_a_plain_folder_or_zip_gives_the_feedback_of_a_platforms_download(self):
+        files = {"ada/a.ipynb": work(self.released, average=HARD_CODED), "bob/a.ipynb": work(self.released)}
+        self.hand_in({"a.ipynb": files["ada/a.ipynb"]})
+        Path("plain.zip").write_bytes(zipped(files))
+        shutil.unpack_archive("plain.zip", "in")
+        returned = []
+        for source, results in ("download.zip", "download-graded"), ("plain.zip", "plain-graded"), ("in", "in/graded"):
+            self.grade(arguments=[source, ASSIGNMENT])
+            points = Path(results, "points.csv")
+            rows = read_table(points)
+            rows[0].update(plot="1", reason="1.5")
+            points.write_bytes(table([list(rows[0]), *(list(row.values()) for row in rows)]))
+            self.assertIn("feedback for 1 to", self.grade(arguments=[source, ASSIGNMENT]))
+            with zipfile.ZipFile(Path(results, "upload/feedback.zip")) as feedback:
+                (name,) = feedback.namelist()
+                returned.append([cell.source for cell in nbformat.reads(feedback.read(name).decode(), 4).cells])
+        self.assertEqual(("ada/a.ipynb", [returned[0]] * 3), (name, returned))
+        self.assertIn("**Your mark: 3.5 of 6 points.**", returned[0][0])
+        self.assertEqual(2, len(self.column("total", points)), "the feedback is no submission")
+
+    def test_a_blank_answer_earns_nothing_if_cells_were_only_added_to_other_questions(self):
+        notebook = json.loads(work(self.released, reason=None))
+        notebook["cells"].insert(0, new_markdown_cell("By Zoë"))
+        self.hand_in({"a.ipynb": json.dumps(notebook).encode()})
+        self.grade()
+        self.assertEqual([["0.0"], ["1.0"]], [self.column("reason"), self.column("by hand")])
+
     def test_among_equal_versions_the_fuller_answer_counts_and_only_five_run(self):
         texts = [None, "Short.", "A longer reason."]
         self.hand_in(

@@ -444,6 +444,17 @@ class GradeFolderTest(unittest.TestCase):
         self.assertNotIn("secret", returned)
 
     @without_the_solutions_run
+    def test_an_error_below_a_hidden_test_names_the_students_line(self):
+        tests = [graded(name, f"// BEGIN HIDDEN TESTS\n{name}(new int[4711]) == 0\n// END HIDDEN TESTS") for name in ("last", "sum")]
+        self.write("a.ipynb", labelled("answer", "int last(int[] x) {\n  return 1 / x[0];\n}\nint sum(int[] all) {\n  return al[0];\n}"))
+        grade_folder(self.folder, self.write("assignment.ipynb", labelled("answer", STUB, solution=True), *tests))
+        answer, last, total = (cell.outputs for cell in nbformat.read(self.folder / "graded/a.ipynb", 4).cells)
+        self.assertRegex(answer[0].text, r"(?s)cell 1, line 5.*return al\[0\];\n {13}\^\^\n.*did you mean all\?")
+        self.assertEqual(["ArithmeticException: / by zero", "    at cell 1, line 2: return 1 / x[0];"], last[0].traceback)
+        self.assertEqual(["    at cell 1, line 5: return al[0];"], total[0].traceback[1:])
+        self.assertNotIn("4711", str([answer, last, total]))
+
+    @without_the_solutions_run
     def test_each_unreadable_file_gets_a_row_and_loses_its_earlier_copy(self):
         damaged = [b"", b"\xff\x00\xfe", b"[]", b"null", b"{}", b'{"cells": {}}', b'{"cells": [1]}', b"[" * 100_000]
         for number, content in enumerate(damaged):

@@ -1,4 +1,4 @@
-"""What students get back: their graded notebooks, and a zip of these with the marks, under the platform's names.
+"""What students get back: their graded notebooks, and a zip of these with the marks, under the platform's names, if any.
 
 The zip has a notebook for each student or group whose mark is uploaded or is in the worksheet already. Canvas takes a
 file only under the exact name of the upload, so a student who handed in a zip gets a zip back.
@@ -102,9 +102,11 @@ def feedback_zip(rows: list[Row], folder: Path, comments: dict[str, dict[str, st
         name = safe_name(f"feedback-{PurePosixPath(row.returned).name}")
         if owner and owner.platform == CANVAS:
             files[PurePosixPath(upload.outer).name] = _zip({name: content}) if upload.outer.lower().endswith(".zip") else content
-        elif match := MOODLE_NAME.fullmatch(upload.outer):
+        elif owner and owner.platform and (match := MOODLE_NAME.fullmatch(upload.outer)):
             # Moodle before 4.1 needs the last underscore, and later versions accept it.
             files[f"{safe_name(match['name']).replace('_', ' ')}_{match['id']}_assignsubmission_file_/{name}"] = content
+        else:
+            files[row.returned] = content
     return _zip(files)
 
 

@@ -77,7 +77,7 @@ def grade_class(request: Request, progress: Progress, on_solution: Callable[[Sol
             _check_assignment(folder, assignment)
             grader = _Grader(request, found, folder, Runs(request, found.students, folder, workspace))
             grader.grade(progress, on_solution)
-            lines = grader.summary() + (write_upload(folder, grader.rows, sheet, roster, grader.table.comments) if found.platform else [])
+            lines = grader.summary() + write_upload(folder, grader.rows, found.platform, sheet, roster, grader.table.comments)
             if folder.kept:
                 copies = listed([str(path) for path in folder.kept])
                 lines.append(f"warning: files that may hold changes of yours were replaced, and kept as {copies}")

@@ -35,13 +35,18 @@ def take_failed_checks(cell: NotebookNode, cells: list[NotebookNode]) -> list[di
     if not reports:
         return []
     cell.outputs = [output for output in cell.outputs if output not in reports]
-    own = {
-        f"cell {other.execution_count}, line {number}": line
-        for other in cells
-        for number, line in enumerate(other.source.split("\n"), 1)
-        if number in other.metadata.get(STUDENT_LINES, [])
-    }
+    own = student_lines(cells)
     return [check for report in reports for check in report.data[FAILED_CHECKS] if not _is_own(check["calls"], own)]
+
+
+def student_lines(cells: list[NotebookNode]) -> dict[str, str]:
+    """The lines that the student wrote, by their place as the kernel names it."""
+    return {
+        f"cell {cell.get('execution_count')}, line {number}": line
+        for cell in cells
+        for number, line in enumerate(cell.source.split("\n"), 1)
+        if number in cell.metadata.get(STUDENT_LINES, [])
+    }
 
 
 def _is_own(calls: list[dict[str, str]], own: dict[str, str]) -> bool:

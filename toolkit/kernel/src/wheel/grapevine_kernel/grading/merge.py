@@ -42,6 +42,7 @@ def merge(assignment: list[NotebookNode], submitted: list[NotebookNode]) -> Merg
     added = _place_added_cells(assignment, submitted, matches)
     _keep_text_in_questions(assignment, submitted, matches, added)
     added_types = {cell.cell_type for cells in added.values() for cell in cells}
+    places = {index for index, cells in added.items() if cells}
     merged = MergedSubmission()
     written: list[bool] = []  # for each merged cell: whether it holds code of the student
     for index, original in enumerate(assignment):
@@ -60,7 +61,8 @@ def merge(assignment: list[NotebookNode], submitted: list[NotebookNode]) -> Merg
         written.append(is_code and content is own)
         if is_solution(original) and not changed:
             merged.notes.append(f"missing answer: {name}")
-            cell.metadata[NO_ANSWER] = not added_types if is_manual(original) else original.cell_type not in added_types
+            elsewhere = places & _answer_places(assignment, index) if is_manual(original) else original.cell_type in added_types
+            cell.metadata[NO_ANSWER] = not elsewhere
             if is_code:  # a restored stub would replace what the student has declared elsewhere
                 cell.source = "// This answer is missing." if own is None else own.source
         elif own is not None and is_locked(original) and changed and not _is_as_released(own):
@@ -69,6 +71,13 @@ def merge(assignment: list[NotebookNode], submitted: list[NotebookNode]) -> Merg
     _mark_unanswered_tests(merged.cells, written)
     merged.cells += [clean_cell(cell.cell_type, cell, {}) for cell in added[len(assignment)]]
     return merged
+
+
+def _answer_places(assignment: list[NotebookNode], answer: int) -> set[int]:
+    """Where an added cell may be meant as this answer: from its question to the next answer or test, and at the very end."""
+    texts = [index for index, cell in enumerate(assignment[:answer]) if cell.cell_type == "markdown" and not is_solution(cell)]
+    later = [index for index, cell in enumerate(assignment) if index > answer and (is_solution(cell) or is_test(cell))]
+    return {*range(max(texts, default=-1) + 1, min(later, default=len(assignment)) + 1), len(assignment)}
 
 
 def mark_student_lines(cell: NotebookNode, given: str = "") -> NotebookNode:

@@ -9,6 +9,7 @@ from nbformat import NotebookNode
 # A verdict may follow text that was printed without a line end. The reason for a law stands in indented lines.
 VERDICT = re.compile(r"Not yet:|Right\.$|(?:yes  |no   |-    )[a-z]|^Further failed checks")
 REASON = re.compile(r" {8}\S")
+PLACE = re.compile(r"cell \d+, line \d+")
 # So many lines are kept at the start and at the end: of the verdicts, and of all. nbgrader's own limit is 1000.
 KEPT_VERDICTS = 50
 KEPT_LINES = 100
@@ -23,8 +24,8 @@ def remember_failures(cell: NotebookNode, failed: list[dict[str, Any]]) -> None:
         cell.metadata[FAILURES] = texts[:KEPT_VERDICTS]
 
 
-def hide_output(cell: NotebookNode) -> None:
-    """Leaves of a hidden test only its points, its verdicts, and the first line of an error.
+def hide_output(cell: NotebookNode, own: dict[str, str]) -> None:
+    """Leaves of a hidden test only its points, its verdicts, and an error's first line with its places in the student's own lines.
 
     What it printed or displayed may come from the answer, and show the test's inputs. Warnings and tracebacks quote it.
     """
@@ -36,7 +37,8 @@ def hide_output(cell: NotebookNode) -> None:
     errors = [output for output in cell.outputs if output.output_type == "error"]
     for error in errors:
         error.evalue = error.evalue.partition("\n")[0]
-        error.traceback = [f"{error.ename}: {error.evalue}"]
+        places = dict.fromkeys(PLACE.findall("\n".join(error.traceback)))
+        error.traceback = [f"{error.ename}: {error.evalue}", *(f"    at {at}: {own[at].strip()}" for at in places if at in own)]
     if texts := [text for text in cell.metadata.pop(FAILURES, []) if all(text != error.evalue for error in errors)]:
         cell.outputs.insert(0, NotebookNode(output_type="stream", name="stdout", text="\n".join(texts) + "\n"))
 

@@ -15,7 +15,7 @@ from nbgrader.utils import compute_checksum, determine_grade, is_locked
 
 from ..ports import reserve_ports
 from .helpers import PUBLIC_TEXT, helper_names, restore_helpers
-from .marks import error_notes, no_points, settle_test, take_failed_checks
+from .marks import error_notes, no_points, settle_test, student_lines, take_failed_checks
 from .merge import INCOMPLETE, NO_ANSWER, merge
 from .notebooks import InputError, grade_id, is_test, new_notebook, read_cells, without_hidden_tests
 from .outputs import hide_output, remember_failures, shorten_output
@@ -186,9 +186,14 @@ class ExecuteSubmission(Execute):
 class HideTests(NbGraderPreprocessor):
     """Removes hidden tests, which may hold a solution, and the output that could give them away."""
 
+    def preprocess(self, nb: NotebookNode, resources: Resources) -> tuple[NotebookNode, Resources]:
+        self._own = student_lines(nb.cells)
+        super().preprocess(nb, resources)
+        return nb, resources
+
     def preprocess_cell(self, cell: NotebookNode, resources: Resources, index: int) -> tuple[NotebookNode, Resources]:
         visible = without_hidden_tests(cell) if is_test(cell) else cell.source
         if visible != cell.source:
             cell.source = f"{visible}\n// Hidden tests ran here.".lstrip()
-            hide_output(cell)
+            hide_output(cell, self._own)
         return cell, resources

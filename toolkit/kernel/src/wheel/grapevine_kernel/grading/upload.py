@@ -1,4 +1,4 @@
-"""The files that go back to Moodle or Canvas: the marks that are new, and the feedback for complete marks."""
+"""The files that go back: the marks that are new for Moodle or Canvas, and the feedback for complete marks."""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -31,23 +31,24 @@ class Omission(Enum):
 
 
 def write_upload(
-    folder: GradedFolder, rows: list[Row], sheet: Worksheet | None, roster: Roster, comments: dict[str, dict[str, str]]
+    folder: GradedFolder, rows: list[Row], platform: str, sheet: Worksheet | None, roster: Roster, comments: dict[str, dict[str, str]]
 ) -> list[str]:
-    """Returns lines for the teacher."""
+    """Returns lines for the teacher. The platform is empty for a plain folder or zip."""
     if sheet:
         lines, complete = _write_marks(folder, rows, sheet, roster)
     else:
-        lines = ["--worksheet FILE.csv also fills in the platform's table of marks"]
+        lines = ["--worksheet FILE.csv also fills in the platform's table of marks"] if platform else []
         lines += [f"{folder.path / MARKS} was removed, since it could be out of date"] if (folder.path / MARKS).exists() else []
         complete = [row for row in rows if row.grade.total is not None]
         folder.write(MARKS, None)
     for note, text in (LATE, "late, which costs no points"), (DRAFT, "warning: drafts, graded as if they had been submitted"):
         noted = [row.grade for row in rows if row.student.uploads and note in row.student.notes]
         lines += [f"{text}: {students(noted)}"] if noted else []
-    returned = [row for row in complete if row.returned and row.student.owner and row.student.owner.platform]
+    returned = [row for row in complete if row.returned and platform == (row.student.owner.platform if row.student.owner else "")]
     lines += _number_clashes(returned, sheet, roster) if sheet else []
     folder.write(FEEDBACK, feedback_zip(returned, folder.path, comments, sheet) if returned else None)
-    return [f"feedback for {len(returned)} to upload: {folder.path / FEEDBACK}", *lines] if returned else lines
+    what = "upload" if platform else "hand out"
+    return [f"feedback for {len(returned)} to {what}: {folder.path / FEEDBACK}", *lines] if returned else lines
 
 
 def _write_marks(folder: GradedFolder, rows: list[Row], sheet: Worksheet, roster: Roster) -> tuple[list[str], list[Row]]:
