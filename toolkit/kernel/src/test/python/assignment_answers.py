@@ -9,27 +9,92 @@ class Mistake(NamedTuple):
     lost: dict  # points by test
     feedback: str = "Not yet"
 
+    @property
+    def question(self) -> str:
+        (name,) = {test.rpartition("-")[0] for test in self.lost}
+        return name
+
 
 MISTAKES = {
     "graphs": {
         "two-neighbours": Mistake("alpha * graph.degree(i)", "alpha * 2", {"weights-hidden": 2}),
+        "one-neighbour": Mistake("alpha * graph.degree(i)", "alpha", {"weights-test": 1, "weights-hidden": 2}),
+        "never-negative": Mistake(
+            "1 - alpha * graph.degree(i)", "Math.max(0, 1 - alpha * graph.degree(i))", {"weights-hidden": 2}
+        ),
+        "keeps-the-mean": Mistake("a -> a - mean", "a -> a", {"factor-test": 2, "factor-hidden": 3}),
+        "divides-by-zero": Mistake(" && length > 0", "", {"factor-hidden": 3}),
+        "at-most-one": Mistake("return length;", "return Math.min(1, length);", {"factor-hidden": 3}),
         "no-division": Mistake("pair[0] / pair[1]", "pair[0]", {"push-hidden": 3}),
+        "no-share-for-itself": Mistake("(receivers[i].length + 1)", "receivers[i].length", {"push-hidden": 3}),
+        "one-round-more": Mistake("t < rounds", "t <= rounds", {"push-test": 1, "push-hidden": 3}),
+        "changes-x": Mistake(
+            "return Arrays.stream(held).mapToDouble(pair -> pair[0] / pair[1]).toArray();", "for (int i = 0; i < n; i++) x[i] = held[i][0] / held[i][1]; return x;", {"push-hidden": 3}
+        ),
     },
     "gossip": {
+        "constant-rate": Mistake(
+            "X = X.sub(round.gradients(X).mul(round.scheduled(learningRate)));", "X = X.sub(round.gradients(X).mul(learningRate));", {"gossip-hidden": 2}
+        ),
+        "always-twice": Mistake("k < exchanges", "k < 2", {"gossip-hidden": 2}),
+        "one-exchange-more": Mistake("k < exchanges", "k <= exchanges", {"gossip-test": 1, "gossip-hidden": 2}),
         "no-schedule": Mistake("Y.mul(round.scheduled(learningRate))", "Y.mul(learningRate)", {"tracking-hidden": 3}),
+        "form-of-lesson-4": Mistake(
+            "round.mix(X).sub(Y.mul(round.scheduled(learningRate)))", "round.mix(X.sub(Y.mul(round.scheduled(learningRate))))", {"tracking-test": 1, "tracking-hidden": 3}
+        ),
+        "tracker-not-mixed": Mistake("round.mix(state.Y())", "state.Y()", {"tracking-test": 1, "tracking-hidden": 3}),
         "starts-at-zero": Mistake("X0.duplicate()", "X0.zerosLike()", {"diffusion-hidden": 2}),
+        "not-lazy": Mistake("round.mix(sent).add(sent).div(2)", "round.mix(sent)", {"diffusion-test": 1, "diffusion-hidden": 2}),
+        "two-messages": Mistake("round.mix(sent)", "round.mix(P).add(round.mix(X.sub(state.P())))", {"diffusion-hidden": 2}),
+        "remembers-its-message": Mistake(".div(2), P)", ".div(2), sent)", {"diffusion-hidden": 2}),
+        "timid": Mistake("learningRate = 0.5", "learningRate = 0.01", {"budget-test": 2}),
+        "reckless": Mistake("learningRate = 0.5", "learningRate = 50", {"budget-test": 2}),
+        "four-clients": Mistake("hypercube(3)", "hypercube(2)", {"budget-test": 2}),
     },
     "federated": {
-        "counts-the-absent": Mistake("IntStream.of(arrived).map(i -> examples[i])", "IntStream.of(examples)", {"aggregate-hidden": 3}),
+        "the-optimum": Mistake("1 - Math.pow(1 - eta * c, H)", "c", {"limit-test": 1, "limit-hidden": 2}),
+        "what-is-left": Mistake("1 - Math.pow(1 - eta * c, H)", "Math.pow(1 - eta * c, H)", {"limit-test": 1, "limit-hidden": 2}),
+        "two-clients": Mistake("IntStream.range(0, q.length)", "IntStream.range(0, 2)", {"limit-hidden": 2}),
+        "counts-the-absent": Mistake(
+            "IntStream.of(arrived).map(i -> examples[i])", "IntStream.of(examples)", {"aggregate-hidden": 3}
+        ),
+        "whole-numbers": Mistake("double total", "int total", {"aggregate-test": 1, "aggregate-hidden": 3}),
+        "zero-without-uploads": Mistake("if (arrived.length == 0) return current.clone();", "", {"aggregate-hidden": 3}),
+        "changes-current": Mistake(
+            "double[] next = new double[current.length];", "double[] next = current; Arrays.fill(next, 0);", {"aggregate-hidden": 3}
+        ),
         "one-batch": Mistake("round.local().gradients(Y, k)", "round.gradients(Y)", {"corrected-hidden": 3}),
+        "forgets-its-correction": Mistake(
+            "D.add(Y.sub(X).div(H * eta))", "Y.sub(X).div(H * eta)", {"corrected-test": 2, "corrected-hidden": 3}
+        ),
+        "not-divided-by-eta": Mistake(".div(H * eta)", ".div(H)", {"corrected-test": 2, "corrected-hidden": 3}),
     },
     "compression": {
         "truncates": Mistake("Math.floor(x / h)", "(int) (x / h)", {"rounding-hidden": 2}),
+        "nearest": Mistake("random.nextDouble()", "0.5", {"rounding-test": 1, "rounding-hidden": 2}),
+        "chance-not-divided": Mistake("x / h - below", "x - h * below", {"rounding-hidden": 2}),
+        "signed": Mistake("-Math.abs(x[j])", "-x[j]", {"top-hidden": 2}),
+        "prefers-later": Mistake(
+            "IntStream.range(0, x.length)", "IntStream.range(0, x.length).map(j -> x.length - 1 - j)", {"top-hidden": 2}
+        ),
+        "at-least-one": Mistake(".limit(k)", ".limit(Math.max(1, k))", {"top-hidden": 2}),
+        "last-error-only": Mistake("memory[j] += update[j]", "memory[j] = update[j]", {"feedback-hidden": 2}),
+        "memory-not-sent": Mistake("topK(memory, k)", "topK(update, k)", {"feedback-hidden": 2}),
+        "changes-the-update": Mistake("memory[j] += update[j]", "memory[j] = update[j] += memory[j]", {"feedback-hidden": 2}),
         "sends-everything": Mistake("mix(Y.get(columns))", "mix(Y).get(columns)", {"blocks-hidden": 2}, "the bytes sent"),
+        "mixes-the-old-models": Mistake("mix(Y.get(columns))", "mix(X.get(columns))", {"blocks-test": 1, "blocks-hidden": 2}),
+        "always-the-first-column": Mistake("\":, {}:{}\", from, to", "\":, {}:{}\", block, block + 1", {"blocks-hidden": 2}),
     },
     "attacks": {
         "own-neighbour": Mistake(".skip(1)", "", {"krum-hidden": 3}),
+        "not-squared": Mistake(".skip(1)", ".skip(1).map(Math::sqrt)", {"krum-hidden": 3}),
+        "last-of-equals": Mistake("scores[i] < scores[best]", "scores[i] <= scores[best]", {"krum-hidden": 3}),
         "unscaled-noise": Mistake("sigma * C *", "sigma *", {"noise-hidden": 3}),
+        "lengthens-short-gradients": Mistake("Math.max(1, length / C)", "(length / C)", {"noise-test": 1, "noise-hidden": 3}),
+        "uniform-noise": Mistake("random.nextGaussian()", "(2 * random.nextDouble() - 1)", {"noise-hidden": 3}),
+        "negative-remainder": Mistake("Math.floorMod(sum, R)", "sum % R", {"unmask-hidden": 3}),
+        "one-sign": Mistake("revealed[j][i] - revealed[i][j]", "-revealed[j][i] - revealed[i][j]", {"unmask-hidden": 3}),
+        "zero-is-missing": Mistake("y[i] < 0", "y[i] <= 0", {"unmask-hidden": 3}),
     },
     "challenge": {
         "plain-gradients": Mistake(".mul(0.9)", ".mul(0)", {"entry-test": 3}, "0.025 below unlimited"),

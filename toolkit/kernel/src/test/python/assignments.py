@@ -6,6 +6,7 @@ import shutil
 import subprocess
 import tempfile
 import unittest
+from itertools import zip_longest
 from pathlib import Path
 
 import nbformat
@@ -29,6 +30,19 @@ def solution(name):
     return [code for cell in cells(name) if cell.id != "plot" for code in SOLUTION.findall(cell.source)]
 
 
+def by_question(name):
+    """The mistakes for each question that has tests."""
+    labels = (cell.metadata.nbgrader for cell in cells(name))
+    questions = dict.fromkeys(label.grade_id.rpartition("-")[0] for label in labels if label.grade and not label.solution)
+    return {question: [mistake for mistake in MISTAKES[name].values() if mistake.question == question] for question in questions}
+
+
+def with_mistakes(code, mistakes):
+    for mistake in mistakes:
+        code = code.replace(mistake.right, mistake.wrong)
+    return code
+
+
 def filled(released, answers):
     """A list fills the gaps, and a text replaces the whole cell of the first one."""
     notebook = nbformat.read(released, 4)
@@ -39,11 +53,12 @@ def filled(released, answers):
 
 
 class Sources(unittest.TestCase):
-    def test_each_has_one_seed_another_solution_and_two_mistakes(self):
+    def test_each_has_one_seed_another_solution_and_three_mistakes_for_each_question(self):
         for name in (folder.name for folder in SOURCE.iterdir()):
             self.assertEqual(1, sum(cell.source.count(SEED) for cell in cells(name)), name)
             self.assertEqual(len(solution(name)), len(OTHER_SOLUTIONS[name]), name)
-            self.assertGreaterEqual(len(MISTAKES[name]), 2, name)
+            for question, mistakes in by_question(name).items():
+                self.assertGreaterEqual(len(mistakes), 3, (name, question))
             for mistake in MISTAKES[name].values():
                 self.assertEqual(1, "".join(solution(name)).count(mistake.right), mistake)
 
@@ -88,16 +103,18 @@ class Grading(unittest.TestCase):
 
     def check(self, name):
         """The grader runs the solution itself, so both right answers are tried with the shipped seed and with another."""
-        answers = {student: [code.replace(m.right, m.wrong) for code in solution(name)] for student, m in MISTAKES[name].items()}
+        # To save kernels, a student makes one mistake in each question.
+        students = {f"student-{k}": [*filter(None, made)] for k, made in enumerate(zip_longest(*by_question(name).values()))}
+        answers = {student: [with_mistakes(code, made) for code in solution(name)] for student, made in students.items()}
         other = {"other": OTHER_SOLUTIONS[name]}
         results = self.grade(name, 1, {**answers, **other, "empty": []})
         results["other seed"] = self.grade(name, 4711, other)["other"]
-        expected = {student: (mistake.lost, mistake.feedback) for student, mistake in MISTAKES[name].items()}
-        expected |= {"other": ({}, ""), "other seed": ({}, ""), "empty": (self.points(name), "")}
-        for student, (lost, feedback) in expected.items():
+        expected = {student: {test: lost for m in made for test, lost in m.lost.items()} for student, made in students.items()}
+        for student, lost in (expected | {"other": {}, "other seed": {}, "empty": self.points(name)}).items():
             with self.subTest(student):
                 self.assertEqual(lost, *results[student])
-                self.assertIn(feedback, results[student][1])
+                for mistake in students.get(student, []):
+                    self.assertIn(mistake.feedback, results[student][1])
 
     def test_the_assignment_on_graphs_gives_the_expected_points(self):
         self.check("graphs")

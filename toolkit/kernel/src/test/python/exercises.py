@@ -1,4 +1,4 @@
-"""Every exercise of the course says "Not yet" to two plausible wrong answers, and "Right." to its solution.
+"""Every exercise of the course says "Not yet" to at least three plausible wrong answers, and "Right." to its solution.
 
 LAB_LESSONS names the lessons to run, such as 1-averaging; by default all.
 """
@@ -23,82 +23,151 @@ from grapevine_kernel.runner import Runner  # noqa: E402
 
 COURSE = pathlib.Path(__file__).resolve().parents[5] / "notebooks/course"
 
+PASS_ON = "for (int i = 0; i < x.length; i++) next[(i + 1) % x.length] = x[i];"
+IN_PLACE = PASS_ON + " System.arraycopy(next, 0, x, 0, x.length);"
+TOO_FEW = "next = Arrays.copyOf(x, x.length - 1);"
+TRACK = "round.mix(state.Y()).add(G).sub(state.G());\n        return new State(round.mix(X.sub(Y.mul(eta)))"
+ALL_JOBS = "int k = 0; k < jobs.size(); k++) answered.accept(k, Cluster.answer(jobs.get(k)))"
+
 # For each exercise of a lesson: a part of its solution, and what students might write instead.
 NEAR_MISSES = {
     "0-java": [
-        ("value = 7.5", "value = 9.5", "value = 8"),
-        ("next[(i + 1) % x.length] = x[i]", "next[i] = x[(i + 1) % x.length]", "next[(i + 1) % x.length] = next[i]"),
-        ("new int[] {1}, true", "new int[] {0}, true", "new int[] {1}"),
+        ("value = 7.5", "value = 9.5", "value = 8", "value = 7", "value = 10"),
+        (
+            PASS_ON,
+            PASS_ON.replace("next[(i + 1) % x.length] = x[i]", "next[i] = x[(i + 1) % x.length]"),
+            PASS_ON.replace("= x[i]", "= next[i]"),
+            IN_PLACE,
+            TOO_FEW,
+        ),
+        ("new int[] {1}, true).sqrt()", "new int[] {0}, true).sqrt()", "new int[] {1}).sqrt()", "new int[] {1}, true)", ").sqrt()"),
     ],
     "1-averaging": [
-        ("1.0 / 3", "1.0 / 9", "2.0 / 9"),
-        ("100.0 * 9 / (9 + 8 * 2)", "100.0 / 9", "100.0 * 8 / (8 + 8)"),
-        ("1.0 / (1 + Math.max(", "1 / (1 + Math.max(", "1.0 / (1 + Math.min("),
+        ("2.0 / 9", "1.0 / 9", "1.0 / 3", "2.0 / 3"),
+        ("100.0 * 9 / (9 + 8 * 2)", "100.0 / 9", "100.0 * 8 / (8 + 8)", "100.0 * 9 / (9 + 8)"),
+        (
+            "1.0 / (1 + Math.max(graph.degree(i), graph.degree(j)))",
+            "1 / (1 + Math.max(graph.degree(i), graph.degree(j)))",
+            "1.0 / (1 + Math.min(graph.degree(i), graph.degree(j)))",
+            "1.0 / (1 + graph.degree(i))",
+            "1.0 / (1 + IntStream.range(0, w.length).map(graph::degree).max().getAsInt())",
+            "0.25",
+        ),
     ],
     "2-graphs": [
-        ("Math.log(1000)", "Math.log10(1000)", "1.0"),
-        ("int c = 5", "int c = 7", "int c = 13"),
-        ("Math.abs(mix(W, x)[0] / x[0])", "1 - Math.abs(mix(W, x)[0] / x[0])", "Math.pow(Math.abs(x[0]), 0.01)"),
+        ("Math.log(1000) * 1000 * 1000", "Math.log10(1000) * 1000 * 1000", "1000.0 * 1000", "Math.log(1000) * 1000"),
+        ("int c = 5", "int c = 7", "int c = 9", "int c = 13"),
+        (
+            "Math.abs(mix(W, x)[0] / x[0])",
+            "1 - Math.abs(mix(W, x)[0] / x[0])",
+            "Math.pow(Math.abs(x[0]), 0.01)",
+            "Math.abs(x[0] / mix(W, x)[0])",
+            "mix(W, x)[0] / x[0]",
+        ),
     ],
     "3-gossip-sgd": [
-        ("{7, 11}", "{5, 9}", "{3, 7}"),
-        ("steps = 10", "steps = 9", "steps = 75"),
+        ("{7, 11}", "{5, 9}", "{3, 7}", "{11, 7}"),
+        ("steps = 10", "steps = 9", "steps = 75", "steps = 150"),
         (
             "round.mix(X).sub(G.mul(round.scheduled(learningRate)))",
             "round.mix(X.sub(G.mul(round.scheduled(learningRate))))",
             "round.mix(X).sub(round.gradients(round.mix(X)).mul(round.scheduled(learningRate)))",
+            "round.mix(X).sub(G).mul(round.scheduled(learningRate))",
+            "round.mix(X).sub(G.mul(round.scheduled(0.1)))",
         ),
     ],
     "4-different-data": [
-        ("15 - 4.0 / 8", "15 + 4.0 / 8", "15"),
-        ("Topology.hypercube(3)", "Topology.complete(8)", "Topology.tree(8, 2)"),
-        ("round.mix(state.Y()).add(G).sub(state.G())", "state.Y().add(G).sub(state.G())", "round.mix(G)"),
+        ("15 - 4.0 / 8", "15 + 4.0 / 8", "15", "15 - 4"),
+        ("Topology.hypercube(3)", "Topology.complete(8)", "Topology.tree(8, 2)", "Topology.star(8)"),
+        (
+            TRACK,
+            TRACK.replace("round.mix(state.Y())", "state.Y()"),
+            TRACK.replace("round.mix(state.Y()).add(G).sub(state.G())", "round.mix(G)"),
+            TRACK.replace("round.mix(state.Y()).add(G).sub(state.G())", "round.mix(state.Y().add(G).sub(state.G()))"),
+            TRACK.replace("X.sub(Y.mul(eta))", "X.sub(state.Y().mul(eta))"),
+            TRACK.replace("round.mix(X.sub(Y.mul(eta)))", "round.mix(X).sub(Y.mul(eta))"),
+        ),
     ],
     "5-what-to-average": [
-        ("{5 / 55.0, 2 / 55.0}", "{5 / 55.0, 1 / 55.0}", "{0.5, 0.36}"),
-        ("X.sub(next).mul(0.1 / eta)", "X.sub(next).mul(0.1)", "next.sub(X).mul(0.1 / eta)"),
-        ("best = four[3]", "best = four[1]", "best = four[2]"),
+        ("{5 / 55.0, 2 / 55.0}", "{5 / 55.0, 1 / 55.0}", "{0.5, 0.36}", "{5 / 55.0, Math.sqrt(2 / 55.0)}"),
+        ("X.sub(next).mul(0.1 / eta)", "X.sub(next).mul(0.1)", "next.sub(X).mul(0.1 / eta)", "round.gradients(X).mul(0.1)"),
+        ("best = four[3]", "best = four[0]", "best = four[1]", "best = four[2]"),
     ],
     "6-messages": [
-        ("w = 0.125", "w = 0.25", "w = 1 / 8"),
+        ("w = 0.125", "w = 0.25", "w = 1 / 8", "w = 0.5"),
         (
             "new LazyWeights(new LazyWeights(new MetropolisWeights()))",
             "new LazyWeights(new UniformWeights())",
+            "new LazyWeights(new MetropolisWeights())",
             "new MetropolisWeights()",
         ),
-        ("A.div(h).round().mul(h)", "A.div(h).floor().mul(h)", "A.mul(h).round().div(h)"),
+        (
+            "A.div(h).round().mul(h)",
+            "A.div(h).floor().mul(h)",
+            "A.mul(h).round().div(h)",
+            "A.mul(2).round().div(2)",
+            "A.div(h).add(0.5).trunc().mul(h)",
+        ),
     ],
     "7-byzantine": [
-        ("{0, 0, 0, 0, 1}", "{0, 1, 1, 1, 1}", "{1, 1, 1, 1, 1}"),
-        ("new NearestNeighbours(2)", "new TrimmedMean(2)", "new TrimmedMean(1)"),
-        ("honest.mean(new int[] {0}, true).neg()", "honest.mean(new int[] {0}, true)", "own.mean(new int[] {0}, true).neg()"),
+        ("{0, 0, 0, 0, 1}", "{0, 1, 1, 1, 1}", "{1, 1, 1, 1, 1}", "{0, 0, 0, 100, 100}"),
+        ("new NearestNeighbours(2)", "new TrimmedMean(2)", "new TrimmedMean(1)", "new CoordinateMedian()"),
+        (
+            "honest.mean(new int[] {0}, true).neg()",
+            "honest.mean(new int[] {0}, true)",
+            "own.mean(new int[] {0}, true).neg()",
+            "honest.sum(new int[] {0}, true).neg()",
+            "honest.mean().neg()",
+        ),
     ],
     "8-samples": [
-        ("0.1 * (1 - 1 / (1.01 * 1.01))", "0.1 * (1 - 1 / 1.01)", "0.05 * (1 - 1 / (1.01 * 1.01))"),
-        ("[many / 10]", "[many * 9 / 10]", "[many / 20]"),
-        ("Math.sqrt(2 * a)", "Math.sqrt(a)", "2 * a"),
+        ("0.1 * (1 - 1 / (1.01 * 1.01))", "0.1 * (1 - 1 / 1.01)", "0.05 * (1 - 1 / (1.01 * 1.01))", "0.1 * (1.01 * 1.01 - 1)"),
+        ("[many / 10]", "[many * 9 / 10]", "[many / 20]", "[many / 2]"),
+        ("Math.sqrt(2 * a)", "Math.sqrt(a)", "2 * a", "2 * Math.sqrt(a)"),
     ],
     "9-privacy": [
-        ("Math.sqrt(100 / (50 / 100.0 + 50 / 900.0))", "100 / (50 / 10.0 + 50 / 30.0)", "Math.sqrt((100 + 900) / 2.0)"),
-        ("DpSgd.noiseFor(2, 0.128, 100)", "DpSgd.noiseFor(2.2, 0.128, 100)", "DpSgd.noiseFor(2, 0.016, 100)"),
-        ("3 * secondMessage - firstMessage - own", "3 * secondMessage - firstMessage", "3 * firstMessage - secondMessage - own"),
+        ("Math.sqrt(100 / (50 / 100.0 + 50 / 900.0))", "100 / (50 / 10.0 + 50 / 30.0)", "Math.sqrt((100 + 900) / 2.0)", "20"),
+        ("DpSgd.noiseFor(2, 0.128, 100)", "DpSgd.noiseFor(2.2, 0.128, 100)", "DpSgd.noiseFor(2, 0.016, 100)", "100"),
+        (
+            "3 * secondMessage - firstMessage - own",
+            "3 * secondMessage - firstMessage",
+            "3 * firstMessage - secondMessage - own",
+            "2 * secondMessage - own",
+        ),
     ],
     "10-federated": [
-        ("4 * 10 / (12 + 4.0)", "8", "10 / (12 + 1.0)"),
-        ("rate = 0.002", "rate = 0.01", "rate = 0.0005"),
-        ("(a * b + lambda * x) / (a + lambda)", "(b + lambda * x) / (1 + lambda)", "(a * x + lambda * b) / (a + lambda)"),
+        ("4 * 10 / (12 + 4.0)", "8", "10 / (12 + 1.0)", "12 * 4 * 10 / (1 + 12 * 4.0)"),
+        ("rate = 0.002", "rate = 0.01", "rate = 0.0005", "rate = 0.2"),
+        (
+            "(a * b + lambda * x) / (a + lambda)",
+            "(b + lambda * x) / (1 + lambda)",
+            "(a * x + lambda * b) / (a + lambda)",
+            "(a * b + 2 * lambda * x) / (a + 2 * lambda)",
+        ),
     ],
     "11-fair-comparison": [
-        ("0.4 * 4 / (5 * (2 - 0.4))", "0.4 * 2 / (5 * (2 - 0.4))", "0.4 * 4 / (5 * 2)"),
-        ("rate = 0.04", "rate = 0.02", "rate = 0.1"),
-        ("/ (d.length - 1) / d.length", "/ d.length / d.length", "/ (d.length - 1)"),
+        ("0.4 * 4 / (5 * (2 - 0.4))", "0.4 * 2 / (5 * (2 - 0.4))", "0.4 * 4 / (5 * 2)", "0.4 * 0.4 * 4 / 5"),
+        ("rate = 0.04", "rate = 0.02", "rate = 0.1", "rate = 0.01"),
+        (
+            "2.776 * Math.sqrt(squares / (d.length - 1) / d.length)",
+            "2.776 * Math.sqrt(squares / d.length / d.length)",
+            "2.776 * Math.sqrt(squares / (d.length - 1))",
+            "1.96 * Math.sqrt(squares / (d.length - 1) / d.length)",
+        ),
     ],
     "large": [
-        ("3 * 2 * 5", "3 * 2 * 4", "3 * 2 * (4 + 5)"),
-        ("count = 7", "count = 6", "count = 8"),
-        ("int k = 0; k < jobs.size();", "int k = 1; k < jobs.size();", "int k = 0; k < jobs.size() - 1;"),
+        ("3 * 2 * 5", "3 * 2 * 4", "3 * 2 * (4 + 5)", "3 * 2 * 4 * 5"),
+        ("count = 7", "count = 6", "count = 8", "count = 4"),
+        (
+            ALL_JOBS,
+            ALL_JOBS.replace("k = 0", "k = 1"),
+            ALL_JOBS.replace("jobs.size()", "jobs.size() - 1"),
+            ALL_JOBS.replace("answered.accept(k, Cluster.answer(jobs.get(k)))", "Cluster.answer(jobs.get(k))"),
+        ),
     ],
 }
+# What these mistakes are told.
+FEEDBACK = {IN_PLACE: "Not yet: x was changed", TOO_FEW: "Not yet: 4 numbers are expected, and you have 3."}
 
 DRAWN_BOUND = r'\.(?:reference|and)\("[^"]*bound'
 
@@ -160,13 +229,13 @@ class Lessons(unittest.TestCase):
 
 
 class NearMisses(unittest.TestCase):
-    def test_every_exercise_has_two(self):
+    def test_every_exercise_has_three(self):
         for lesson in sorted(path.stem for path in COURSE.glob("*.ipynb")):
             exercises = [cell for cell in code_cells(lesson) if "solution" in cell.metadata]
             self.assertEqual(len(exercises), len(NEAR_MISSES.get(lesson, [])), lesson)
             for cell, (right, *wrong) in zip(exercises, NEAR_MISSES.get(lesson, []), strict=False):
                 self.assertIn(right, solution(cell), lesson)
-                self.assertGreaterEqual(len({*wrong} - {right}), 2, lesson)
+                self.assertGreaterEqual(len({*wrong} - {right}), 3, lesson)
 
     def judge(self, lesson, chart):
         """Runs the lesson, in which each exercise and the cells up to its check come once for each answer."""
@@ -183,7 +252,7 @@ class NearMisses(unittest.TestCase):
             right, *wrong = next(misses)
             for answer in (*wrong, right):
                 sources += [solution(cell).replace(right, answer, 1), *checks]
-                verdicts[len(sources) - 1] = (answer, "Right." if answer == right else "Not yet")
+                verdicts[len(sources) - 1] = (answer, "Right." if answer == right else FEEDBACK.get(answer, "Not yet"))
         notebook = nbformat.v4.new_notebook(cells=[nbformat.v4.new_code_cell(source) for source in sources])
         client = NotebookClient(notebook, kernel_name="grapevine", timeout=PATIENCE, resources={"metadata": {"path": COURSE}})
         with mock.patch.dict(os.environ, GRAPEVINE_SCALE="notebook", GRAPEVINE_CHARTS="none"):
