@@ -103,9 +103,6 @@ CORRECTIONS: dict[str, Callable[[Case], bool]] = {
     ),
     "a dropped upload undoes no work, and is acknowledged": lambda case: case.has("server", "drop"),
     "each phase has faults of its own": lambda case: case.has("drop") and case.calls("GradientTracking|KlAdam|EuclideanAdam|DFedSam|Fzoos"),
-    "normal numbers are those of Java 17": lambda case: (
-        case.changes_only("models") and (case.corrected("normal noise depended") or case.corrected("followed from its seed"))
-    ),
     "push-sum's dropped shares arrive later": lambda case: case.has("drop") and case.calls("PushSum"),
     "an overtaken or damaged message is added as it arrives, which rounds differently": lambda case: (
         case.has("reorder|damage") and (case.changes_only("models") or case.calls("TopK|Choco"))
@@ -118,6 +115,9 @@ CORRECTIONS: dict[str, Callable[[Case], bool]] = {
     ),
     "local layers are checked in the first round with an upload": lambda case: (
         case.has("server", "churn") and case.refuses("LocalLayers needs")
+    ),
+    "normal numbers are those of Java 17": lambda case: (
+        case.calls("FedZo|JustOneByte|DpSgd") and case.changes_only("models") and case.corrected("normal noise depended")
     ),
 }
 # Patterns, and what replaces them in both warnings before these are compared.

@@ -325,8 +325,7 @@ public final class Sweep extends Facade<SweepSettings> {
      * <p>The main metric is {@code accuracy}, {@code dice} or {@code macroAuc} if the run measures one, and otherwise
      * the task's first score. {@code ranks} always orders by it. Shipped metrics know their direction: accuracies, F1,
      * AUC and alignments should be high, while losses, errors, distances, {@code epsilon}, {@code membershipAuc} and
-     * {@code attackSuccess} should be low. For any other main metric, the sweep takes the highest value if the name
-     * ends in accuracy, dice or iou, and otherwise the lowest, and it warns of that guess.
+     * {@code attackSuccess} should be low. Tuning by any other metric needs this call or {@link #lowest}.
      */
     public Sweep highest(String metric) {
         return goal(new Goal(Arguments.required("highest", metric), true));
@@ -340,7 +339,7 @@ public final class Sweep extends Facade<SweepSettings> {
     /**
      * Saves the measurements of each run to a JSON file, and skips runs already in it with the same data, seed and
      * rounds. So a stopped sweep can continue, even in another process, and a notebook shows saved results at once.
-     * Runs from before the toolkit last corrected a result are used with a note.
+     * Runs that have used a rule which was corrected since are computed again.
      *
      * <p>Code that was typed into a cell is found by a hash, with the methods that it calls and the variables and files
      * that it reads: an edit computes again, a restart does not. Before its runs are reused, the first rounds of one are

@@ -100,7 +100,6 @@ class PublishedSweepTest {
         Sweep tuned = base.setting("row", digits, e -> e).rates(0.1, 0.3).seeds(0);
         Sweep heldOut = base.setting("row", new HeldOut(digits, 0.2, 0), e -> e)
                 .rates(0.1)
-                .tunedOn(5)
                 .seeds(1000, 1001);
         Results tunedAlone = tuned.run(2).publish(file());
         Results reported = heldOut.reuse(file()).run(2);

@@ -225,6 +225,17 @@ class UnusedChoicesTest {
     }
 
     @Test
+    void aSweepRefusesRatesAndATuningSeedThatNothingUses() {
+        refused("rates(grid) needs clients that learn, got consensusOnly()" + ONE, () -> Sweep.of(
+                        Experiment.ring(3).consensusOnly())
+                .rates(0.1, 0.2)
+                .run(1));
+        refused(
+                "tunedOn(7) needs something to tune, got nothing; call rates with several rates, or tune",
+                () -> Sweep.of(RING).rates(0.1).tunedOn(7).run(1));
+    }
+
+    @Test
     void aSweepRefusesARateOrASeedThatItWouldReplace() {
         String needs = "the learningRate 0.5 needs a run that keeps it, got ";
         Sweep fixed = Sweep.of(RING.learningRate(0.5)).seeds(0),

@@ -42,7 +42,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** What each choice of an experiment needs in order to act. A choice that always acts is not listed. */
-final class ChoiceUses {
+public final class ChoiceUses {
     private static final int SCHEDULE_ROUNDS = 100_000; // in which a schedule has to change the learning rate
 
     /**
@@ -59,12 +59,15 @@ final class ChoiceUses {
     private final List<Need> needs = new ArrayList<>();
     private final Setup setup;
     private final String algorithm;
-    private final boolean onlyAverages;
 
     private ChoiceUses(Setup setup) {
         this.setup = setup;
         algorithm = Text.name(setup.algorithm().getClass());
-        onlyAverages = setup.learning() instanceof OwnTask own
+    }
+
+    /** Whether it is {@code consensusOnly()} with an algorithm that takes no steps there. */
+    public static boolean onlyAverages(Setup setup) {
+        return setup.learning() instanceof OwnTask own
                 && own.task() instanceof Agreement
                 && setup.algorithm() instanceof PlainGossip;
     }
@@ -105,7 +108,7 @@ final class ChoiceUses {
     }
 
     private void needsLearning(String call) {
-        needs(call, "clients that learn", "consensusOnly()", !onlyAverages);
+        needs(call, "clients that learn", "consensusOnly()", !onlyAverages(setup));
     }
 
     private void ofNetwork() {
@@ -220,7 +223,7 @@ final class ChoiceUses {
     private void ofTraining(Training training) {
         Schedule schedule = training.schedule();
         // A user's schedule may cover only the rounds of its run, so it is asked for others only before a refusal.
-        boolean asked = onlyAverages || CodeHash.isToolkit(schedule.getClass());
+        boolean asked = onlyAverages(setup) || CodeHash.isToolkit(schedule.getClass());
         if (!schedule.equals(new Training().schedule()) && (!asked || changesRate(schedule))) {
             String call = call("schedule", schedule);
             needsLearning(call);

@@ -18,6 +18,7 @@ import grapevine.base.Shares;
 import grapevine.channel.LogNormalTime;
 import grapevine.channel.RandomK;
 import grapevine.channel.TopK;
+import grapevine.core.GradientPrivacy;
 import grapevine.core.LocalParameters;
 import grapevine.core.evaluation.TestSample;
 import grapevine.data.HeldOut;
@@ -32,6 +33,7 @@ import grapevine.lab.setup.OwnBlocks;
 import grapevine.lab.setup.OwnTask;
 import grapevine.lab.setup.Setup;
 import grapevine.metrics.PosteriorPredictive;
+import grapevine.privacy.accounting.NoisyAggregation;
 import grapevine.schedules.Curriculum;
 import grapevine.simulation.cost.LinkSpeeds;
 import grapevine.simulation.plan.RunPlan;
@@ -89,6 +91,7 @@ final class RuleConcerns {
         return has(setup, Cbo.class, FedZo.class, Fzoos.class, GossipLangevin.class, JustOneByte.class)
                 || has(setup, Bristle.class, CurriculumFedAvg.class, FedAmd.class, SybilWall.class)
                 || has(setup, GaussianNoise.class, LogNormalTime.class, PosteriorPredictive.class)
+                || has(setup, GradientPrivacy.class, NoisyAggregation.class)
                 || names(setup, "vae")
                 || (isOwn(setup) && (mayCall(setup, "Local.gaussian") || mayCall(setup, "Party.gaussian")));
     }

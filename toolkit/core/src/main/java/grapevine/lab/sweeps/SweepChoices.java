@@ -5,6 +5,7 @@ import static grapevine.base.Records.require;
 import grapevine.base.Notice;
 import grapevine.base.Quoted;
 import grapevine.lab.experiments.ChoiceCheck;
+import grapevine.lab.experiments.ChoiceUses;
 import grapevine.lab.experiments.ExperimentSettings;
 import grapevine.lab.experiments.Misfits;
 import grapevine.lab.setup.Setup;
@@ -34,6 +35,10 @@ record SweepChoices(SweepSettings sweep, List<ExperimentSettings> experiments) {
                 .to(0L));
         choices.requireRates(run);
         choices.requireTunedRates();
+        require(
+                sweep.tuningSeed() == SweepSettings.TUNING_SEED || sweep.tuningRuns() > 0,
+                "tunedOn(" + sweep.tuningSeed() + ") needs something to tune, got nothing; call rates with several"
+                        + " rates, or tune");
         List<Long> seeds = Arrays.stream(sweep.seeds()).boxed().toList();
         choices.experiments.forEach(one -> one.requireSeedAmong(seeds));
         return choices;
@@ -52,6 +57,9 @@ record SweepChoices(SweepSettings sweep, List<ExperimentSettings> experiments) {
         if (sweep.rates().length > 0
                 && run.stream().noneMatch(one -> one.setup().hasLearningRate()))
             throw new IllegalArgumentException(run.getFirst().setup().lacking("learningRate"));
+        require(
+                sweep.rates().length == 0 || !run.stream().allMatch(one -> ChoiceUses.onlyAverages(one.setup())),
+                "rates(grid) needs clients that learn, got consensusOnly(); leave out one of the two");
         String replacing = sweep.rates().length > 0
                 ? "rates(grid)"
                 : sweep.tuned().isEmpty() ? "a factor that replaces it" : "ratesOf(results)";

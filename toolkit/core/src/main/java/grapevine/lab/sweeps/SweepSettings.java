@@ -65,6 +65,8 @@ public record SweepSettings(
         Design<ExperimentSettings> whole,
         Integer steps)
         implements Changeable<SweepSettings>, HasCard {
+    static final long TUNING_SEED = 1000; // unless another is chosen
+
     private static final int MOST_RUNS = 100_000;
 
     public static SweepSettings of(ExperimentSettings base) {
@@ -74,7 +76,7 @@ public record SweepSettings(
                 Design.of(List.of()),
                 new double[0],
                 new long[] {0, 1, 2},
-                1000,
+                TUNING_SEED,
                 null,
                 List.of(),
                 "",
