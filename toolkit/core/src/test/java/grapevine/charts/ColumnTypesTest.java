@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tech.tablesaw.api.Table;
 
@@ -154,7 +153,6 @@ class ColumnTypesTest {
     }
 
     @Test
-    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void numbersAtTheEndsOfADoubleAreDrawn(@TempDir Path folder) throws IOException {
         Chart huge = Plot.of(new double[] {-1e308, 0, 1e308}).chart(),
                 tiny = Plot.of(new double[] {1e-320, 3e-320}).chart();

@@ -171,7 +171,8 @@ class DpFedAvgTest {
                 List.of(
                         file
                                 + " goes on under today's rules. In its rounds so far, epsilon was the mean of the clients, and did not count all that a run had revealed;"
-                                + " compression could build on models that only one end had.",
+                                + " compression could build on models that only one end had;"
+                                + " normal noise depended on the version of Java.",
                         "The epsilon of this run may be too small, and only a fork can go on: " + errorFeedback("TopK")
                                 + "."),
                 linesOf(() -> saved[0] = Run.resume(file)));

@@ -86,9 +86,10 @@ class ChecklistTest {
                 "- Error bars: none, since there is one seed.",
                 "- Runs: 1 of 1 are done.",
                 "- None known here: what is learned is a task.");
-        Results one = sweep.rates(0.25).run(0);
+        Sweep learning = Sweep.of(Experiment.ring(3).data("rings")).seeds(0);
+        Results one = learning.rates(0.25).run(0);
         assertHas(one.checklist(), "- Learning rates: 0.25 for all.");
-        assertHas(sweep.ratesOf(one).run(0).checklist(), "- Learning rates: as another sweep chose them.");
+        assertHas(learning.ratesOf(one).run(0).checklist(), "- Learning rates: as another sweep chose them.");
     }
 
     @Test
