@@ -1,6 +1,7 @@
 package grapevine.heap;
 
 import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.internal.NDArrayEx;
 import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
@@ -67,7 +68,7 @@ final class HeapArray extends ShapedArray {
 
     @Override
     public NDArray sign() {
-        return map(getDataType(), Math::signum);
+        return map(getDataType(), x -> Double.isNaN(x) ? 0 : Math.signum(x));
     }
 
     @Override
@@ -77,7 +78,7 @@ final class HeapArray extends ShapedArray {
 
     @Override
     public NDArray square() {
-        return mul(this);
+        return mul(dataType == DataType.BOOLEAN ? toType(DataType.INT64, false) : this);
     }
 
     @Override
@@ -164,7 +165,7 @@ final class HeapArray extends ShapedArray {
     /** Powers that are products are computed as such, which is faster and more accurate. */
     @Override
     public NDArray pow(Number n) {
-        if (n.doubleValue() == 2) return square();
+        if (n.doubleValue() == 2 && Types.real(getDataType())) return square();
         return n.doubleValue() == -1 && Types.real(getDataType()) ? own(1).div(this) : pow(own(n));
     }
 
@@ -331,7 +332,11 @@ final class HeapArray extends ShapedArray {
         int rank = getShape().dimension();
         boolean[] gone = new boolean[rank];
         if (axes.length == 0) Arrays.fill(gone, true);
-        for (int axis : axes) gone[Places.axis(axis, rank)] = true;
+        for (int axis : axes) {
+            if (gone[Places.axis(axis, rank)])
+                throw new IllegalArgumentException("a reduction needs each axis once, got " + Arrays.toString(axes));
+            gone[Places.axis(axis, rank)] = true;
+        }
         long[] lengths = shape.getShape().clone();
         for (int axis = 0; axis < rank; axis++) if (gone[axis]) lengths[axis] = 1;
         Shape small = Places.shape(lengths);
@@ -404,6 +409,58 @@ final class HeapArray extends ShapedArray {
     @Override
     public NDArray dot(NDArray other) {
         return matMul(other);
+    }
+
+    // DJL passes most operations on to the other engine by itself, but not the following.
+
+    @Override
+    public NDList topK(int k, int axis, boolean largest, boolean sorted) {
+        return Lender.of(this).topK(k, axis, largest, sorted);
+    }
+
+    @Override
+    public NDList unique(Integer axis, boolean sorted, boolean inverse, boolean counts) {
+        return Lender.of(this).unique(axis, sorted, inverse, counts);
+    }
+
+    @Override
+    public NDArray scatter(NDArray index, NDArray value, int axis) {
+        return Lender.of(this).scatter(index, value, axis);
+    }
+
+    @Override
+    public NDArray put(NDArray index, NDArray value) {
+        return Lender.of(this).put(index, value);
+    }
+
+    @Override
+    public NDArray oneHot(int depth) {
+        return Lender.of(this).oneHot(depth);
+    }
+
+    @Override
+    public NDArray oneHot(int depth, DataType type) {
+        return Lender.of(this).oneHot(depth, type);
+    }
+
+    @Override
+    public NDArray pad(Shape padding, double value) {
+        return Lender.of(this).pad(padding, value);
+    }
+
+    @Override
+    public NDArray diff(int times, int axis) {
+        return Lender.of(this).diff(times, axis);
+    }
+
+    @Override
+    public NDArray xlogy(NDArray other) {
+        return Lender.of(this).xlogy(other);
+    }
+
+    @Override
+    public NDArray batchMatMul(NDArray other) {
+        return Lender.of(this).batchMatMul(other);
     }
 
     @Override

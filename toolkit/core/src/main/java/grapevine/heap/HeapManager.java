@@ -132,6 +132,12 @@ class HeapManager extends BaseNDManager {
     }
 
     @Override
+    public final NDArray linspace(float start, float stop, int count, boolean endpoint) {
+        double step = ((double) stop - start) / Math.max(1, endpoint ? count - 1 : count);
+        return filled(Places.shape(count), DataType.FLOAT32, k -> start + k * step);
+    }
+
+    @Override
     public final NDArray eye(int rows, int columns, int k, DataType type) {
         return filled(Places.shape(rows, columns), type, at -> at % columns - at / columns == k ? 1 : 0);
     }

@@ -23,8 +23,13 @@ record Lender(HeapArray array) implements InvocationHandler {
     /** DJL asks it for the other engine's arrays. */
     static final NDManager MANAGER = proxy(NDManager.class, (proxy, method, arguments) -> {
         if (!method.getName().equals("from")) throw new UnsupportedOperationException("Bug: only from(array) is lent");
-        return arguments[0] instanceof HeapArray array ? proxy(NDArray.class, new Lender(array)) : arguments[0];
+        return arguments[0] instanceof HeapArray array ? of(array) : arguments[0];
     });
+
+    /** The array as one whose operations the other engine does. */
+    static NDArray of(HeapArray array) {
+        return proxy(NDArray.class, new Lender(array));
+    }
 
     static <T> T proxy(Class<T> face, InvocationHandler handler) {
         return face.cast(Proxy.newProxyInstance(face.getClassLoader(), new Class<?>[] {face}, handler));

@@ -36,7 +36,11 @@ abstract class ShapedArray extends StoredArray {
     }
 
     @Override
-    public NDArray broadcast(Shape other) {
+    public NDArray broadcast(Shape wanted) {
+        long[] lengths = wanted.getShape().clone();
+        for (int added = lengths.length - getShape().dimension(), k = Math.max(0, added); k < lengths.length; k++)
+            if (lengths[k] == -1) lengths[k] = shape.get(k - added); // that axis stays as it is
+        Shape other = Places.shape(lengths);
         if (!Places.common(getShape(), other).equals(other))
             throw new IllegalArgumentException(
                     "broadcast(shape) needs a shape to which this one broadcasts, " + shape + ", got " + other);
@@ -51,7 +55,7 @@ abstract class ShapedArray extends StoredArray {
         for (int axis = 0; axis < lengths.length; axis++)
             if (lengths[axis] == -1) lengths[axis] = known == 0 ? 0 : numbers().length / known;
         Shape whole = Places.shape(lengths);
-        if (whole.size() != numbers().length)
+        if (whole.size() != numbers().length || other.getUnknownValueCount() > 1)
             throw new IllegalArgumentException("reshape(shape) needs a shape of " + numbers().length
                     + " numbers, those of " + shape + ", got " + other);
         return made(numbers().clone(), whole, dataType);
@@ -65,7 +69,10 @@ abstract class ShapedArray extends StoredArray {
     @Override
     public NDArray flatten(int first, int last) {
         int from = Places.axis(first, getShape().dimension()), to = Places.axis(last, shape.dimension()) + 1;
-        return reshape(shape.slice(0, from).add(-1).addAll(shape.slice(to)));
+        if (from >= to)
+            throw new IllegalArgumentException(
+                    "flatten(first, last) needs the first axis before the last, got " + first + " and " + last);
+        return reshape(shape.slice(0, from).add(shape.slice(from, to).size()).addAll(shape.slice(to)));
     }
 
     @Override
@@ -114,6 +121,12 @@ abstract class ShapedArray extends StoredArray {
                 places, Places.shape(Arrays.stream(order).mapToLong(shape::get).toArray()));
     }
 
+    @Override
+    public NDArray swapAxes(int one, int other) {
+        int rank = getShape().dimension();
+        return super.swapAxes(Places.axis(one, rank), Places.axis(other, rank));
+    }
+
     /** Each number {@code times} times, one after the other. */
     @Override
     public NDArray repeat(int axis, long times) {
@@ -138,7 +151,7 @@ abstract class ShapedArray extends StoredArray {
 
     @Override
     public NDArray take(NDManager other, NDArray index) {
-        return flatten().get(other, new NDIndex("{}", index));
+        return flatten().get(other, new NDIndex("{}", index.toType(DataType.INT64, false)));
     }
 
     @Override

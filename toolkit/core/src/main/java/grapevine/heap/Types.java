@@ -7,7 +7,7 @@ import java.util.List;
 final class Types {
     private static final List<DataType> RISING = List.of(
             DataType.BOOLEAN, DataType.INT8, DataType.INT32, DataType.INT64, DataType.FLOAT32, DataType.FLOAT64);
-    private static final double MOST = 1L << 53; // whole numbers up to here are exact in a double
+    private static final double MOST = 1L << 53; // whole numbers below it are exact in a double
 
     private Types() {}
 
@@ -78,8 +78,8 @@ final class Types {
     }
 
     private static long whole(double x) {
-        if (Math.abs(x) > MOST)
-            throw new ArithmeticException("whole numbers on engine(\"Java\") need to be at most 2^53, got " + x
+        if (Math.abs(x) >= MOST)
+            throw new ArithmeticException("whole numbers on engine(\"Java\") need to be below 2^53, got " + x
                     + "; choose engine(\"PyTorch\") for larger ones");
         return (long) x;
     }

@@ -304,8 +304,7 @@ class HeapArrayTest {
     void oddNumbersGoThroughEveryOperation() {
         double[] odd = {Double.NaN, Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY, 0.0, -0.0, 1e308, -1e-310, 1};
         UNARY.forEach((name, operation) -> {
-            if (name.equals("to float32") || name.startsWith("sign"))
-                return; // 1e308 is none; PyTorch's sign of NaN is 0
+            if (name.equals("to float32")) return; // 1e308 is none
             try (NDManager torch = Engines.manager("PyTorch");
                     NDManager java = Engines.manager("Java")) {
                 assertAlike(operation.apply(torch.create(odd)), operation.apply(java.create(odd)), name);

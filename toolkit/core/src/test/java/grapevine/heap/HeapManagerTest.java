@@ -143,11 +143,11 @@ class HeapManagerTest {
     @Test
     void wholeNumbersBeyondThoseOfADoubleAreRefused() {
         try (NDManager m = Engines.manager("Java")) {
-            NDArray largest = m.create(new long[] {1L << 53, -(1L << 53)});
-            assertArrayEquals(new long[] {1L << 53, -(1L << 53)}, largest.toLongArray());
+            NDArray largest = m.create(new long[] {(1L << 53) - 1, 1 - (1L << 53)});
+            assertArrayEquals(new long[] {(1L << 53) - 1, 1 - (1L << 53)}, largest.toLongArray());
             refused(
                     ArithmeticException.class,
-                    "whole numbers on engine(\"Java\") need to be at most 2^53, got 1.8014398509481984E16; choose"
+                    "whole numbers on engine(\"Java\") need to be below 2^53, got 1.8014398509481982E16; choose"
                             + " engine(\"PyTorch\") for larger ones",
                     () -> largest.mul(2));
         }
