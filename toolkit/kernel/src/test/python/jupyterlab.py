@@ -317,6 +317,11 @@ class JupyterLab(ControlTests, OtherFrontEndTests, unittest.TestCase):
             && [...chart.querySelectorAll('.legendtext, .gtitle, .colorbar')].every(
                 part => part.getBoundingClientRect().right <= chart.getBoundingClientRect().right + 1))""")
         self.picture("narrow")
+        self.page.set_viewport_size({"width": 900, "height": 1000})
+        self.until("!document.querySelector('.js-plotly-plot').classList.contains('scaled')")
+        dots = self.page.locator(".js-plotly-plot").first.locator(".scatterlayer .point")
+        dots.first.hover(force=True)
+        self.page.wait_for_selector(".hovertext")
         self.page.set_viewport_size(wide)
         self.until(f"before => JSON.stringify({layout}) == before", arg=before)
 

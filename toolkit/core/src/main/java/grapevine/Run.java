@@ -560,7 +560,7 @@ public final class Run extends Facade<LiveRun> implements AutoCloseable, Drawabl
      * it again, unless it is the file of {@code checkpointEvery(rounds, path)}.
      */
     public Run save(Path path) {
-        inside().save(Arguments.required("save", path));
+        inside().save(FileNames.unlessOtherFormat("save(path)", Arguments.required("save", path), "run"));
         return this;
     }
 

@@ -27,6 +27,7 @@ import grapevine.lab.sweeps.SweepTrials;
 import grapevine.lab.sweeps.TunedRates;
 import grapevine.lab.sweeps.WidenedValues;
 import grapevine.lab.trials.RunPlaces;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -347,7 +348,9 @@ public final class Sweep extends Facade<SweepSettings> {
      * are always computed, and a line says why.
      */
     public Sweep saveTo(Path file) {
-        return at(RunPlaces::file).to(Arguments.required("saveTo", file));
+        if (!Files.exists(Arguments.required("saveTo", file)))
+            FileNames.unlessOtherFormat("saveTo(file)", file, "json");
+        return at(RunPlaces::file).to(file);
     }
 
     /** As {@link #saveTo(Path)}, by the file's name: {@code saveTo("sweep.json")}. */

@@ -201,7 +201,9 @@ public class PlaygroundTest {
                     .choose("label skew", "Shards(1)")
                     .step(2);
             assertEquals(
-                    List.of("GossipSgd, iid", "KlAdam, Shards(1), network partition: one client"),
+                    List.of(
+                            "GossipSgd, iid; from round 3 network partition: one client",
+                            "KlAdam, Shards(1), network partition: one client"),
                     frame(playground).curves().stream()
                             .map(PlayFrame.Curve::name)
                             .toList());

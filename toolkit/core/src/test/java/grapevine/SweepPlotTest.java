@@ -30,6 +30,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -208,16 +209,15 @@ class SweepPlotTest {
     }
 
     @Test
-    void theTableOfSeedsWithOwnClocksGivesTheCurveOfTheirSweep() {
+    void theTableOfSeedsWithOwnClocksGivesNoSawTooth() {
         Results results = Sweep.of(
                         DIGITS.timing(t -> t.compute(new ExponentialTime(1))).evaluateEvery(1))
                 .seeds(0, 1, 2)
                 .run(4);
-        JsonNode own = Words.curves(json(results.plot("time", "accuracy"))).getFirst(),
-                ofTable =
-                        Words.curves(json(Plot.of(results.tidy(), "time", "accuracy")))
-                                .getFirst();
-        for (String letter : List.of("x", "y"))
-            assertArrayEquals(numbers(own.path(letter)), numbers(ofTable.path(letter)), 1e-6);
+        JsonNode mean =
+                Words.curves(json(Plot.of(results.tidy(), "time", "round"))).getFirst();
+        double[] rounds = numbers(mean.path("y"));
+        assertEquals(13, rounds.length, "time 0, and four times of each seed");
+        assertArrayEquals(DoubleStream.of(rounds).sorted().toArray(), rounds);
     }
 }

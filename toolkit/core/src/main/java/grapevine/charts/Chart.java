@@ -9,7 +9,6 @@ import grapevine.charts.figure.EditableChart;
 import grapevine.charts.figure.JsonFigure;
 import grapevine.charts.figure.MissingSeeds;
 import grapevine.charts.figure.NamedCurve;
-import grapevine.charts.figure.PlotlyText;
 import grapevine.charts.figure.StrictJson;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.figure.Words;
@@ -18,7 +17,6 @@ import grapevine.charts.json.JsonNode;
 import grapevine.charts.json.ObjectNode;
 import grapevine.charts.latex.LatexText;
 import grapevine.charts.render.Grid;
-import grapevine.charts.render.Labels;
 import grapevine.charts.render.MissingGlyphs;
 import grapevine.charts.render.Paper;
 import grapevine.charts.render.Still;
@@ -33,6 +31,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tech.tablesaw.plotly.components.Figure;
 
 /**
@@ -186,7 +185,11 @@ public final class Chart extends EditableChart<Chart> implements Drawable {
 
     /** The figure as plotly reads it, strict JSON: {@code data, layout, config}, and the {@code frames} of a film. */
     public String json() {
-        return PlotlyText.escape(Labels.live(layout.figure)).toString();
+        return live().toString();
+    }
+
+    JsonNode live() {
+        return layout.live();
     }
 
     /** The same chart under another title, which stands above all panels if there are several; empty for none. It stays at every size. */
@@ -353,14 +356,17 @@ public final class Chart extends EditableChart<Chart> implements Drawable {
         return export.from(Export.NOWHERE).png(layout);
     }
 
-    /** The panels of a grid in two columns and in one, for a narrow window; none if a size was chosen. */
-    List<Chart> narrower() {
-        if (grid == null || export.size() != null) return List.of();
-        return List.of(2, 1).stream()
-                .filter(columns ->
-                        columns < Math.min(grid.columns(), grid.figures().size()))
-                .map(columns -> of(new Grid(columns, grid.figures(), grid.heading(), grid.ownHeading()), export))
-                .toList();
+    /** Its forms for narrow windows: the panels of a grid in two columns and in one, or a narrow plot. */
+    List<ChartLayout> narrower() {
+        if (film != null || !isDrawn() || layout.figure.has("frames")) return List.of();
+        Stream<ChartLayout> forms = grid == null
+                ? Stream.of(layout.narrow())
+                : Stream.of(2, 1)
+                        .filter(columns ->
+                                columns < grid.columns() || (columns == grid.columns() && export.size() != null))
+                        .map(columns -> ChartLayout.of(
+                                new Grid(columns, grid.figures(), grid.heading(), grid.ownHeading()), null));
+        return forms.filter(form -> form.width < layout.width).toList();
     }
 
     /** The still image for pages and notebooks, in few colours; drawn once. */

@@ -1,13 +1,16 @@
 package grapevine.charts;
 
 import grapevine.charts.figure.Panel;
+import grapevine.charts.figure.PlotlyText;
 import grapevine.charts.figure.Theme;
 import grapevine.charts.figure.Words;
+import grapevine.charts.json.JsonNode;
 import grapevine.charts.json.ObjectNode;
 import grapevine.charts.render.FreeCorner;
 import grapevine.charts.render.Grid;
 import grapevine.charts.render.GridPage;
 import grapevine.charts.render.HiddenValues;
+import grapevine.charts.render.Labels;
 import grapevine.charts.render.PageLayout;
 import grapevine.charts.render.PageSize;
 import grapevine.charts.render.PointLabels;
@@ -29,6 +32,7 @@ import java.util.stream.Stream;
  */
 final class ChartLayout {
     private static final int WIDTH = 420, HEIGHT = 300; // of a panel, on a screen
+    private static final int NARROW = 400; // fits beside the file browser in a window of 900 pixels
     private static final double STEP = 1.06; // from one page that is too narrow to the next
     private static final double WIDEST = 10_000; // times the page that was asked for
 
@@ -54,11 +58,33 @@ final class ChartLayout {
         return withLegend(
                 prepared(List.of(plot), size, false),
                 size,
-                figures -> narrowest(size.across(), width -> {
-                    ObjectNode fitted = HiddenValues.noted(figures.get(0)).deepCopy();
-                    Sized.fit(fitted, width, size.down(width));
-                    return PageLayout.fits(fitted) ? Optional.of(of(fitted)) : Optional.empty();
-                }));
+                figures -> narrowest(
+                        size.across(), width -> fitted(HiddenValues.noted(figures.get(0)), width, size.down(width))));
+    }
+
+    private static Optional<ChartLayout> fitted(ObjectNode plot, int width, int height) {
+        ObjectNode fitted = plot.deepCopy();
+        Sized.fit(fitted, width, height);
+        return PageLayout.fits(fitted) ? Optional.of(of(fitted)) : Optional.empty();
+    }
+
+    /** This single plot with its legend below it, as narrow as its texts allow. */
+    ChartLayout narrow() {
+        if (width <= NARROW) return this;
+        ObjectNode plot = figure.deepCopy();
+        if (FreeCorner.hasLegend(plot)) Legend.BELOW.place(plot);
+        int high = plot.at("/layout/height").asInt();
+        return narrowest(
+                NARROW,
+                wide -> wide >= width
+                        ? Optional.of(this)
+                        : fitted(plot, wide, high)
+                                .filter(form -> Sized.lacksNumbers(form.figure) == Sized.lacksNumbers(figure)));
+    }
+
+    /** The figure as plotly reads it. */
+    JsonNode live() {
+        return PlotlyText.escape(Labels.live(figure));
     }
 
     private static ChartLayout of(ObjectNode plot) {

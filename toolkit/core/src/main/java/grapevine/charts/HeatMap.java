@@ -104,7 +104,7 @@ public final class HeatMap {
         for (double[] row : cells) HeatCells.cells(plot, row, k -> row[k], written ? text : null);
         ObjectNode map = (ObjectNode) plot.figure.at("/data/0");
         map.put("zmin", scale.low()).put("zmax", scale.high());
-        CellShades.paint(plot.figure, Theme.DEEP_SHADES);
+        CellShades.paint(plot.figure, Theme.DEEP_SHADES.subList(1, 5)); // white is for cells without a number
         return plot;
     }
 

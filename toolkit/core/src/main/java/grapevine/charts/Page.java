@@ -1,6 +1,5 @@
 package grapevine.charts;
 
-import com.google.gson.JsonParser;
 import grapevine.charts.figure.Html;
 import grapevine.charts.internal.BundledFiles;
 import grapevine.charts.json.JsonNode;
@@ -61,14 +60,13 @@ final class Page {
 
     /** The chart's figure, and those for narrower windows. Their traces leave out the data that it has. */
     private static String figures(Chart chart) {
-        String widest = chart.json();
-        StringJoiner all = new StringJoiner(",", "[", "]").add(widest);
-        for (Chart narrower : chart.narrower()) {
-            JsonNode figure = JsonNode.of(JsonParser.parseString(narrower.json())),
-                    traces = JsonNode.of(JsonParser.parseString(widest)).path("data");
+        JsonNode widest = chart.live(), traces = widest.path("data");
+        StringJoiner all = new StringJoiner(",", "[", "]").add(widest.toString());
+        for (ChartLayout narrower : chart.narrower()) {
+            JsonNode figure = narrower.live();
             for (int k = 0; k < traces.size(); k++)
                 if (figure.path("data").path(k) instanceof ObjectNode trace)
-                    for (String key : List.of("x", "y", "z", "text", "customdata"))
+                    for (String key : List.of("x", "y", "z", "text", "customdata", "hovertext"))
                         if (trace.path(key).equals(traces.path(k).path(key))) trace.remove(key);
             all.add(figure.toString());
         }

@@ -128,14 +128,18 @@ final class TablePanels {
         Map<String, IntSummaryStatistics> sizes = new LinkedHashMap<>(); // of the points, by what is shown of them
         Set<String> limits = new LinkedHashSet<>(), pooled = new LinkedHashSet<>(), lost = new LinkedHashSet<>();
         int dots = 0, bars = 0, labels = 0;
+        boolean interpolated = false;
         boolean mixed = false; // whether a mean may be over a factor that was forgotten
         for (RowGroup group : groups) {
-            List<int[]> aligned = group.aligned(), rows = aligned.isEmpty() ? rows(group) : aligned;
+            Optional<Repetitions> seeds = group.repetitions();
+            List<int[]> rows = seeds.map(all ->
+                            List.of(all.runs().stream().mapToInt(run -> run[0]).toArray()))
+                    .orElseGet(() -> rows(group));
+            double unit = values.unit().size();
             List<Series.Point> points = group.kind().hasBins()
                     ? counts(group)
-                    : points(group, rows, values.unit().size());
-            if (!aligned.isEmpty() && aligned.size() * aligned.getFirst().length < group.values().length)
-                limits.add("repetitions that are longer than the shortest skip to their last row");
+                    : seeds.map(all -> interpolated(all, unit)).orElseGet(() -> points(group, rows, unit));
+            if (seeds.isPresent()) interpolated = true;
             if (group.values().length == 0) lost.add(group.entry());
             if (band.equals(Optional.of(Band.LINES))
                     && (group.kind() == PlotKind.DOTS || group.kind() == PlotKind.BOXES)) dots += group.size();
@@ -175,6 +179,7 @@ final class TablePanels {
                     other.declare((ObjectNode) drawn.next(), binned(group), group.kind() == PlotKind.DENSITY);
         });
         sizes.forEach((words, all) -> Words.addToSubtitle(plot.layout, words + rows(all, pooled)));
+        if (interpolated) Words.addToSubtitle(plot.layout, "interpolated to common x");
         mixed |= groups.stream()
                         .allMatch(group -> group.kind() == PlotKind.LINES || group.kind() == PlotKind.JOINED_DOTS)
                 && sizes.values().stream().anyMatch(all -> all.getMin() < all.getMax()); // a seed has stopped early
@@ -249,7 +254,7 @@ final class TablePanels {
         List<Series.Point> points = new ArrayList<>();
         for (int[] rows : split) {
             Series.Point point = new Series.Point(
-                    meanPlace(group, rows),
+                    mapping.place(group, rows[0]) / along.unit().size(),
                     layer.y().isCount()
                             ? new double[] {rows.length}
                             : Arrays.stream(rows)
@@ -270,12 +275,19 @@ final class TablePanels {
         return points;
     }
 
-    /** A place that all rows share stays exact. */
-    private double meanPlace(RowGroup group, int[] rows) {
-        double[] places = Arrays.stream(rows)
-                .mapToDouble(row -> mapping.place(group, row) / along.unit().size())
-                .toArray();
-        return places[0] + Arrays.stream(places).map(at -> at - places[0]).sum() / places.length;
+    /** A point for each x at which one of the repetitions was measured. */
+    private List<Series.Point> interpolated(Repetitions all, double unit) {
+        double[] places = all.places();
+        List<double[]> runs =
+                all.runs().stream().map(run -> all.values(run, places)).toList();
+        return IntStream.range(0, places.length)
+                .mapToObj(k -> new Series.Point(
+                        places[k] / along.unit().size(),
+                        runs.stream()
+                                .mapToDouble(run -> run[k] / unit)
+                                .filter(Double::isFinite)
+                                .toArray()))
+                .toList();
     }
 
     /** A point for each bin. */
@@ -302,20 +314,38 @@ final class TablePanels {
     }
 
     private static String differences(List<String> pooled) {
-        if (pooled.isEmpty()) return "";
-        int more = pooled.size() - MOST_NAMED;
-        return ", which differ in " + String.join(", ", more > 0 ? pooled.subList(0, MOST_NAMED) : pooled)
+        return pooled.isEmpty() ? "" : ", which differ in " + listed(pooled);
+    }
+
+    private static String listed(List<String> names) {
+        int more = names.size() - MOST_NAMED;
+        return String.join(", ", more > 0 ? names.subList(0, MOST_NAMED) : names)
                 + (more > 0 ? " and " + more + " more" : "");
     }
 
-    private static String missing(List<RowGroup> groups) {
+    /** Counts the values that are left out, and names the curves or bars whose means lack them. */
+    private String missing(List<RowGroup> groups) {
         long all = groups.stream().mapToLong(RowGroup::size).sum();
         long lost =
                 all - groups.stream().mapToLong(group -> group.values().length).sum();
-        return lost == 0
-                ? ""
-                : Quantity.number((double) lost) + " of " + Quantity.number((double) all) + " values "
-                        + (lost == 1 ? "is" : "are") + " missing or infinite, and not shown";
+        if (lost == 0) return "";
+        List<String> owners = groups.stream()
+                .filter(group -> group.values().length > 0) // the others have a note of their own
+                .flatMap(group -> Arrays.stream(group.rows())
+                        .filter(row -> !group.has(row))
+                        .mapToObj(row -> owner(group, row)))
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .toList();
+        return Quantity.number((double) lost) + " of " + Quantity.number((double) all) + " values "
+                + (lost == 1 ? "is" : "are") + " missing or infinite, and not shown"
+                + (owners.isEmpty() ? "" : ": in " + listed(owners));
+    }
+
+    private String owner(RowGroup group, int row) {
+        if (!group.entry().isEmpty() || mapping.isMap() || mapping.names.isEmpty()) return group.entry();
+        double place = mapping.place(group, row);
+        return Double.isFinite(place) ? mapping.names.get((int) place) : "";
     }
 
     /** Shades the dots of the first layer by a column of numbers, on one scale for all panels. */

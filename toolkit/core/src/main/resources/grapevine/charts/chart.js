@@ -1,28 +1,15 @@
 (function () {
-  var figures = "FIGURES", figure = figures[0]; // the others have its panels in fewer columns
-  // Returns what fits a drawn chart into its place. It narrows a little, then a legend at its side moves below it, and
-  // at last it is scaled down. That would misplace plotly's pointer, so only its legend and buttons then take clicks.
-  function fitting(place, chart) {
-    var drawn = chart._fullLayout, wide = drawn.width, high = drawn.height, around = Object.assign({}, drawn._size);
-    var legend = drawn.showlegend && drawn.legend, beside = legend && legend.x > 1 && !drawn.xaxis2 && !figure.frames ? legend._width : 0;
-    var usual = JSON.stringify({height: high, legend: chart.layout.legend || {}, title: chart.layout.title, 'margin.b': drawn.margin.b});
-    var title = chart.querySelector('.gtitle'), box = title ? title.getBBox() : {x: 0, width: 0};
-    var titled = box.x + box.width + 4, smallTitled = box.width * drawn.font.size / drawn.title.font.size + 12;
-    var least = Math.max(titled, figure.frames ? 700 : (drawn.xaxis2 ? 0.95 : 0.85) * wide); // panels have no room to spare
-    var state = wide + ' false';
+  var figures = "FIGURES", figure = figures[0]; // the others are its narrower forms
+  function least(shown) { return (shown.layout.xaxis2 ? 0.95 : 1) * shown.layout.width; } // panels give a little
+  // Returns what fits a drawn chart into its place. A narrow plot widens to fill it, and one that is too wide is scaled
+  // down. That would misplace plotly's pointer, so only its legend and buttons then take clicks.
+  function fitting(place, chart, shown) {
+    var most = (shown.layout.xaxis2 ? shown : figure).layout.width;
     return async function () {
-      var room = place.clientWidth, below = beside > 0 && room < Math.min(wide, least);
-      if (!room) return;
-      var width = Math.min(wide, Math.round(Math.max(room, below ? Math.max(smallTitled, 0.7 * (wide - beside)) : least)));
-      if (state !== width + ' ' + below) {
-        state = width + ' ' + below;
+      var room = place.clientWidth, width = Math.round(Math.min(most, Math.max(room, least(shown))));
+      if (width !== chart.layout.width) {
         chart.style.zoom = '';
-        var change = Object.assign(JSON.parse(usual), {width: width});
-        if (below) Object.assign(change.legend, {orientation: 'h', x: 0, xanchor: 'left', y: -(around.b + 4) / around.h, yanchor: 'top'});
-        if (below && title && width < titled) Object.assign(change.title, {xref: 'container', x: 0.01, font: {size: drawn.font.size}});
-        await window.Plotly.relayout(chart, change);
-        var more = below && chart._fullLayout.legend._height + 8;
-        if (more) await window.Plotly.relayout(chart, {height: high + more, 'margin.b': around.b + more});
+        await window.Plotly.relayout(chart, {width: width});
       }
       chart.style.zoom = room < width ? room / width : '';
       chart.classList.toggle('scaled', room < width);
@@ -56,14 +43,11 @@
         + '.grapevine-chart .scaled .draglayer * { pointer-events: none !important }';
     if (formulas) formulas(chart);
     before.forEach(function (old) { window.Plotly.purge(old); old.remove(); });
-    var fit;
-    return function () { return (fit = fit || fitting(place, chart))(); };
+    return fitting(place, chart, shown);
   }
-  // The first figure whose labels would have 9 pixels in this room, or else the narrowest.
+  // The first figure that fits into this room, or else the narrowest.
   function chosen(room) {
-    return figures.find(function (one, i) {
-      return !room || i === figures.length - 1 || one.layout.font.size * room >= 9 * 0.95 * one.layout.width;
-    });
+    return figures.find(function (one) { return !room || least(one) <= room; }) || figures[figures.length - 1];
   }
   function live() {
     document.querySelectorAll('.grapevine-chart[data-chart="' + "CHART" + '"]:not([data-live])').forEach(function (place) {

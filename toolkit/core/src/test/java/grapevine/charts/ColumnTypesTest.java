@@ -19,6 +19,7 @@ import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.Year;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -99,14 +100,50 @@ class ColumnTypesTest {
     @Test
     void repetitionsWithOwnClocksAreAveragedWhetherJoinedOrInterleaved() {
         for (String rows : List.of(
-                "log,t,y;a,0,1;a,10,2;a,20,3;b,0,3;b,12,4;b,26,5",
-                "seed,t,y;0,0,1;1,0,3;0,10,2;1,12,4;0,20,3;1,26,5",
-                "seed,t,y;1,26,5;0,10,2;1,0,3;0,0,1;1,12,4;0,20,3")) {
+                "log,t,y;a,0,1;a,10,2;a,20,3;b,0,3;b,15,6;b,20,7",
+                "run_id,t,y;a,0,1;b,0,3;a,10,2;b,15,6;a,20,3;b,20,7",
+                "seed,t,y;1,20,7;0,10,2;1,0,3;0,0,1;1,15,6;0,20,3")) { // 1 + t / 10 and 3 + t / 5
             JsonNode mean = curve(Plot.of(csv(rows), "t", "y").lines(), 0);
-            assertEquals("[0.0,11.0,23.0][2.0,3.0,4.0]", mean.path("x") + "" + mean.path("y"), rows);
+            assertEquals("[0.0,10.0,15.0,20.0][2.0,3.5,4.25,5.0]", mean.path("x") + "" + mean.path("y"), rows);
         }
-        Plot unequal = Plot.of(csv("seed,t,y;0,1,1;0,5,2;0,9,3;1,2,3;1,6,4"), "t", "y");
-        assertTrue(unequal.chart().caption().endsWith("skip to their last row"));
+    }
+
+    @Test
+    void theMeanOfRepetitionsOnOneLineIsThatLineHoweverTheyWereLogged() {
+        Random random = new Random(0);
+        for (int trial = 0; trial < 20; trial++) {
+            StringBuilder rows = new StringBuilder("seed,t,y");
+            for (int seed = 0; seed < 3; seed++) {
+                for (int t = 0; t < 100; t += 1 + random.nextInt(1 + 10 * seed))
+                    rows.append(";" + seed + "," + t + "," + 2 * t);
+                rows.append(";" + seed + ",100,200");
+            }
+            JsonNode mean = curve(Plot.of(csv(rows.toString()), "t", "y"), 0);
+            assertEquals(101, mean.path("x").size());
+            for (int t = 0; t <= 100; t++)
+                assertEquals(2.0 * t, mean.path("y").path(t).asDouble(), 1e-9);
+        }
+    }
+
+    @Test
+    void aRepetitionThatEndsEarlyHidesNothingOfTheOthers() {
+        Plot plot = Plot.of(csv("seed,t,y;0,1,1;0,3,1;0,5,9;0,7,1;1,1,3;1,2,3"), "t", "y");
+        assertEquals("[2.0,2.0,1.0,9.0,1.0]", curve(plot, 0).path("y").toString());
+        assertTrue(
+                plot.chart().caption().contains("over 1 to 2 rows"),
+                plot.chart().caption());
+    }
+
+    @Test
+    void groupsThatAreNotCalledRepetitionsStayDots() {
+        Plot doses = Plot.of(csv("drug,dose,effect;A,1,10;A,2,20;A,4,40;B,3,5;B,50,6;B,100,7"), "dose", "effect");
+        assertEquals("[10.0,20.0,40.0,5.0,6.0,7.0]", curve(doses, 0).path("y").toString());
+    }
+
+    @Test
+    void aMeanThatLacksAValueIsNamed() {
+        Plot bars = Plot.of(csv("method,loss;a,0.2;a,Infinity;b,0.6;b,0.6"), "method", "loss");
+        assertTrue(bars.bars().chart().caption().endsWith("and not shown: in a"));
     }
 
     @Test

@@ -50,8 +50,9 @@ class GridTest {
         Chart row = Chart.row(ROUNDS, MESSAGES, ROUNDS);
         assertEquals(
                 List.of(2 * row.width() / 3, row.width() / 3),
-                row.narrower().stream().map(Chart::width).toList());
-        assertEquals(List.of(), row.size(Size.TWO_COLUMNS).narrower());
+                row.narrower().stream().map(form -> form.width).toList());
+        assertEquals(row.width() / 3, row.size(Size.TWO_COLUMNS).narrower().getLast().width);
+        assertEquals(400, ROUNDS.narrower().getFirst().width);
         assertEquals(count(row.json(), "\"y\":\\["), count(Page.part(row, false), "\"y\":\\["));
     }
 

@@ -2,11 +2,25 @@ package grapevine.base.files;
 
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
+import org.apache.commons.io.FilenameUtils;
 
 /** Turns the name of a file, as a user typed it, into a path. */
 public final class FileNames {
+    private static final List<String> FORMATS =
+            List.of("csv", "tsv", "xlsx", "tex", "pdf", "png", "svg", "html", "json");
+
     private FileNames() {}
+
+    /** Returns a file of any name, unless that promises a table, figure or page in another format than this one. */
+    public static Path unlessOtherFormat(String call, Path file, String own) {
+        String name = String.valueOf(file.getFileName()), ending = FilenameUtils.getExtension(name);
+        if (FORMATS.contains(ending.toLowerCase(Locale.ROOT)) && !ending.equalsIgnoreCase(own))
+            throw new IllegalArgumentException(
+                    call + " needs a name that fits its format, got " + name + "; end it in ." + own);
+        return file;
+    }
 
     /**
      * The one of these endings that a file's name has, in small or capital letters.

@@ -6,7 +6,6 @@ import grapevine.charts.figure.Quantity;
 import grapevine.charts.figure.TimeScale;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -86,7 +85,7 @@ record LayerKinds(PlotRoles roles, boolean sideways) {
 
     private boolean hasOwnClocks(Layer layer) {
         return curves(layer).stream()
-                .anyMatch(rows -> !Repetitions.of(layer, rows).isEmpty());
+                .anyMatch(rows -> Repetitions.of(layer, rows).isPresent());
     }
 
     /** Lines where the order of x or its repetition suggests them, and otherwise dots. */
@@ -112,10 +111,10 @@ record LayerKinds(PlotRoles roles, boolean sideways) {
 
     /** Whether x only rises or only falls in these rows, or in those of each repetition among them. */
     private static boolean isCurve(Layer layer, int[] rows) {
-        List<List<Integer>> runs = Repetitions.of(layer, rows);
-        if (!runs.isEmpty())
-            return runs.stream()
-                    .allMatch(run -> run.equals(run.stream().sorted().toList()));
+        Optional<Repetitions> seeds = Repetitions.of(layer, rows).filter(Repetitions::declared);
+        if (seeds.isPresent())
+            return seeds.get().runs().stream()
+                    .allMatch(run -> IntStream.range(1, run.length).allMatch(k -> run[k - 1] < run[k]));
         double[] all = Arrays.stream(layer.source() == Layer.Source.TABLE ? layer.measured(rows) : rows)
                 .mapToDouble(layer.x().orElseThrow()::get)
                 .filter(Double::isFinite)

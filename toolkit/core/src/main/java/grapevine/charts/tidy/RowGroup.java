@@ -66,12 +66,9 @@ public record RowGroup(Layer layer, int[] rows, List<Level> legend, List<Level> 
         return places.values().stream().map(some -> some.build().toArray()).toList();
     }
 
-    /** The rows of each point of a line through repetitions with their own clocks; none for other rows. */
-    public List<int[]> aligned() {
-        if (kind() != PlotKind.LINES) return List.of();
-        return Repetitions.aligned(Repetitions.of(layer, rows)).stream()
-                .map(point -> point.stream().mapToInt(row -> row).toArray())
-                .toList();
+    /** Those of a line that have to be interpolated. */
+    public Optional<Repetitions> repetitions() {
+        return kind() == PlotKind.LINES ? Repetitions.of(layer, rows) : Optional.empty();
     }
 
     /** The columns of texts or of repeated numbers that a mean mixes, such as the algorithm if no colour shows it. */

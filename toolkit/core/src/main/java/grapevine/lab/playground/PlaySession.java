@@ -168,7 +168,10 @@ public final class PlaySession implements Playable {
 
     /** Keeps no curve twice. One that has failed makes room before any that has not. */
     private void keepCurve(boolean diverged) {
-        String name = name() + (diverged ? ", failed" : ""), code = FileLabels.withFolders(run::code);
+        String changes = curve.marks().stream()
+                .map(mark -> "; from round " + mark.round() + " " + mark.label())
+                .collect(Collectors.joining());
+        String name = name() + changes + (diverged ? ", failed" : ""), code = FileLabels.withFolders(run::code);
         if (earlier.stream().anyMatch(old -> old.code().equals(code))) return;
         if (earlier.size() == EARLIER)
             earlier.remove(earlier.stream()

@@ -1,7 +1,6 @@
 package grapevine.lab.sweeps;
 
 import grapevine.charts.tidy.Level;
-import grapevine.charts.tidy.Repetitions;
 import grapevine.charts.tidy.SeedAverages;
 import grapevine.core.ConfidenceInterval;
 import grapevine.core.History;
@@ -33,6 +32,7 @@ import java.util.function.DoubleFunction;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.math3.stat.StatUtils;
 
@@ -273,10 +273,14 @@ public final class SeedRuns implements LatexTable.Entry, SeedAverages {
         List<History> all = List.copyOf(seeds);
         Subject one = all.isEmpty() ? setup.get().subject() : all.get(0).subject();
         Subject subject = new Subject(one.method(), one.setting(), true, List.of(), missingSeeds());
-        List<Measurement> rows = Repetitions.aligned(
-                        all.stream().map(History::rows).toList())
-                .stream()
-                .map(SeedRuns::averaged)
+        int fewest =
+                all.stream().mapToInt(history -> history.rows().size()).min().orElse(0); // budgets end runs early
+        List<Measurement> rows = IntStream.range(0, fewest)
+                .mapToObj(k -> averaged(all.stream()
+                        .map(history -> k == fewest - 1
+                                ? history.last()
+                                : history.rows().get(k))
+                        .toList()))
                 .toList();
         return new History(rows, subject);
     }

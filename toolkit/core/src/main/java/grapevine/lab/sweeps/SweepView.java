@@ -3,6 +3,7 @@ package grapevine.lab.sweeps;
 import grapevine.base.Notice;
 import grapevine.base.Quoted;
 import grapevine.base.Records;
+import grapevine.base.files.FileNames;
 import grapevine.charts.Chart;
 import grapevine.charts.Style;
 import grapevine.charts.SweepPlot;
@@ -18,6 +19,7 @@ import grapevine.lab.report.Goal;
 import grapevine.lab.running.TargetSearch;
 import grapevine.lab.setup.Arguments;
 import grapevine.lab.store.PublishedRuns;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -293,6 +295,7 @@ public final class SweepView {
     public void publish(Path path, boolean curves) {
         Path own = plan.places().file(),
                 target = Arguments.required("publish", path).toAbsolutePath().normalize();
+        if (!Files.exists(path)) FileNames.unlessOtherFormat("publish(path)", path, "csv");
         Records.require(
                 own == null || !own.toAbsolutePath().normalize().equals(target),
                 "publish(path) needs another file than that of saveTo(path), got " + path);

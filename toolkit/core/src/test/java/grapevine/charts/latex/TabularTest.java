@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Experiment;
 import grapevine.Run;
+import grapevine.Sweep;
 import grapevine.charts.Style;
 import grapevine.charts.Tables;
 import java.io.IOException;
@@ -77,6 +78,14 @@ class TabularTest {
             assertEquals(
                     "csv(path) needs a name that ends in .csv, got run.tex",
                     assertThrows(IllegalArgumentException.class, () -> run.csv(tex))
+                            .getMessage());
+            assertThrows(IllegalArgumentException.class, () -> run.save(tex));
+            Sweep sweep = Sweep.of(run.experiment()).seeds(0);
+            assertThrows(IllegalArgumentException.class, () -> sweep.saveTo(file));
+            assertEquals(
+                    "publish(path) needs a name that fits its format, got run.tex; end it in .csv",
+                    assertThrows(IllegalArgumentException.class, () -> sweep.run(1)
+                                    .publish(tex))
                             .getMessage());
         }
         assertFalse(Files.exists(file) || Files.exists(tex));
