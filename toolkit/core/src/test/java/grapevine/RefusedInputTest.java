@@ -114,8 +114,8 @@ class RefusedInputTest {
     @Test
     void runsWriteToFilesAndDrawOnAxes() {
         try (Run run = RING.run(0)) {
-            refused("csv(path) needs a name that ends in .csv, got null", () -> run.csv((Path) null));
-            refused("csv(path) needs a name that ends in .csv, got /", () -> run.csv(Path.of("/")));
+            refused("csv(path) needs a file to be written, got null", () -> run.csv((Path) null));
+            refused("csv(path) needs a file to be written, got /", () -> run.csv(Path.of("/")));
             refused("save(path) needs a file to be written, got /", () -> run.save(Path.of("/")));
             refused("chart(metric, axis) needs an axis, got null", () -> run.chart("accuracy", null));
         }

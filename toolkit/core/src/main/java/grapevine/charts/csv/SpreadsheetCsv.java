@@ -1,5 +1,6 @@
 package grapevine.charts.csv;
 
+import grapevine.base.Records;
 import grapevine.base.files.FileNames;
 import grapevine.charts.render.Paper;
 import java.nio.charset.StandardCharsets;
@@ -19,9 +20,12 @@ public final class SpreadsheetCsv {
 
     private SpreadsheetCsv() {}
 
-    /** Writes a file whose name ends in {@code .csv}, completely or not at all. */
+    /** Writes a file, completely or not at all. */
     public static Path save(Table table, Path file) {
-        FileNames.ending("csv(path)", file, "csv");
+        Records.require(
+                file != null && file.toAbsolutePath().getFileName() != null,
+                "csv(path) needs a file to be written, got " + file);
+        FileNames.unlessOtherFormat("csv(path)", file, "csv");
         return Paper.save("a table needs", file, format(table).getBytes(StandardCharsets.UTF_8));
     }
 

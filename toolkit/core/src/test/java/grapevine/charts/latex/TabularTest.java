@@ -76,7 +76,7 @@ class TabularTest {
                         .getMessage());
         try (Run run = Experiment.ring(3).consensusOnly().run(1)) {
             assertEquals(
-                    "csv(path) needs a name that ends in .csv, got run.tex",
+                    "csv(path) needs a name that fits its format, got run.tex; end it in .csv",
                     assertThrows(IllegalArgumentException.class, () -> run.csv(tex))
                             .getMessage());
             assertThrows(IllegalArgumentException.class, () -> run.save(tex));
