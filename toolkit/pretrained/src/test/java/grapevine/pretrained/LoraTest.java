@@ -226,6 +226,23 @@ class LoraTest {
         }
     }
 
+    record OneClass() implements TextSource {
+        @Override
+        public Texts texts() {
+            var train = List.of(new Texts.Example(TEXT.repeat(8), 0));
+            return new Texts("book", List.of("book"), List.of(), train, List.of(new Texts.Example(TEXT, 0)));
+        }
+    }
+
+    @Test
+    void textsOfOneClassAreEnoughForALanguageModel() throws IOException {
+        Experiment book = atPeftsAdapters("tied").data(new OneClass());
+        for (Experiment experiment : List.of(book, book.dirichlet(1)))
+            try (Run run = experiment.run(0)) {
+                assertEquals(reference("tied").get("loss").getAsDouble(), run.value("loss"), 1e-5);
+            }
+    }
+
     private Path copyOfTied() throws IOException {
         Path copy = Files.createDirectory(folder.resolve("copy"));
         for (String name : List.of("config.json", "model.safetensors", "tokenizer.json"))

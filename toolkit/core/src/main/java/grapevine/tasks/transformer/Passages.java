@@ -81,7 +81,10 @@ public record Passages(Function<String, long[]> tokenizer, int context, String r
                         .with(Metadata::exposure)
                         .to(Exposure.ONE_EXAMPLE.times(
                                 each.stream().mapToInt(List::size).max().orElseThrow(), false));
-        return new Dataset(texts.name(), List.of(context + 1), texts.classes(), train, test, metadata)
+        List<String> classes = texts.classes().size() > 1 // a data set needs two, though a language model uses none
+                ? texts.classes()
+                : List.of(texts.classes().getFirst(), "no texts");
+        return new Dataset(texts.name(), List.of(context + 1), classes, train, test, metadata)
                 .clients(texts.clients())
                 .notes(notes);
     }
