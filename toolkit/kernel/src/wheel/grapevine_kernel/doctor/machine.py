@@ -67,7 +67,7 @@ def cards() -> Iterator[Finding]:
 def caches() -> Iterator[Finding]:
     """The folders are those of Engines, DataFolder, HubSettings and FeatureCache in Java."""
     cache = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
-    hub = Path(os.environ.get("HF_HOME") or cache / "huggingface").expanduser() / "hub"
+    hub = Path(os.environ.get("HF_HOME") or cache / "huggingface") / "hub"
     for what, default, variables in (
         ("engines", cache / "grapevine/djl", ("ENGINE_CACHE_DIR", "DJL_CACHE_DIR")),
         ("data sets", cache / "grapevine/datasets", ("GRAPEVINE_DATASETS",)),
@@ -76,7 +76,10 @@ def caches() -> Iterator[Finding]:
     ):
         name = next(filter(os.environ.get, variables), variables[0])
         choice = name if what != "engines" else variables[0]  # ./lab sets the other one itself
-        yield _cache(what, Path(os.environ.get(name) or default).absolute(), f"let {choice} name another folder")
+        folder = os.environ.get(name) or str(default)
+        if what == "models":
+            folder = os.path.expandvars(os.path.expanduser(folder))
+        yield _cache(what, Path(folder).absolute(), f"let {choice} name another folder")
     yield _cache("Maven's default", Path.home() / ".m2/repository", "name another localRepository in Maven's settings.xml")
 
 

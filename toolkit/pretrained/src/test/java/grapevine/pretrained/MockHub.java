@@ -46,6 +46,9 @@ final class MockHub implements AutoCloseable {
     /** Whether every connection is closed without an answer. */
     volatile boolean unreachable;
 
+    /** Whether the model has been removed. */
+    volatile boolean removed;
+
     /** Whether a 404 has the hub's headers, and whether the files of a commit are listed. Mirrors may do neither. */
     volatile boolean explains = true, lists = true;
 
@@ -122,6 +125,11 @@ final class MockHub implements AutoCloseable {
         }
         if (expiredToken != null && ("Bearer " + expiredToken).equals(request.authorization())) {
             exchange.sendResponseHeaders(401, -1);
+            return;
+        }
+        if (removed) {
+            if (explains) told.set("X-Error-Code", "RepoNotFound");
+            exchange.sendResponseHeaders(404, -1);
             return;
         }
         String last = path.substring(path.lastIndexOf('/') + 1);

@@ -22,6 +22,8 @@ final class OwnCaches implements BeforeEachCallback, AfterEachCallback {
             "TRANSFORMERS_OFFLINE",
             "HF_TOKEN",
             "HF_TOKEN_PATH",
+            "HF_PROFILE",
+            "HF_HUB_DISABLE_SYMLINKS",
             "HUGGING_FACE_HUB_TOKEN",
             "HF_HUB_DISABLE_IMPLICIT_TOKEN",
             "HF_HUB_ETAG_TIMEOUT",

@@ -87,7 +87,7 @@ final class JobCommands {
             String property = variable.equals("GRAPEVINE_FEATURES") ? "grapevine.features" : variable;
             String folder = System.getProperty(property, System.getenv(variable));
             if (folder == null || folder.isBlank()) continue;
-            variables.put(variable, folder.startsWith("~") ? folder : new File(folder).getAbsolutePath());
+            variables.put(variable, folder.matches("[~$].*") ? folder : new File(folder).getAbsolutePath());
         }
         return variables;
     }

@@ -30,9 +30,11 @@ public final class HubCache {
 
     private final String name;
     private final Path root;
+    private final boolean links;
 
     public HubCache(HubSettings settings, String name) {
         this.name = name;
+        links = !settings.isTrue("HF_HUB_DISABLE_SYMLINKS");
         root = settings.cache().toAbsolutePath().resolve("models--" + name.replace("/", "--"));
     }
 
@@ -117,12 +119,13 @@ public final class HubCache {
         return root.resolveSibling(".locks").resolve(root.getFileName()).resolve(etag + ".lock");
     }
 
-    /** Puts a blob into a snapshot. Where links cannot be made, as on Windows by default, it is moved there. */
+    /** Puts a blob into a snapshot. Where links are turned off or cannot be made, as on Windows by default, it is moved there. */
     void link(String commit, String file, Path blob) throws IOException {
         Path link = inFolder(snapshot(commit).path().resolve(file));
         HeldFiles.delete(link); // a link whose blob was deleted
         try {
-            Files.createSymbolicLink(link, link.getParent().relativize(blob));
+            if (links) Files.createSymbolicLink(link, link.getParent().relativize(blob));
+            else HeldFiles.move(blob, link, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException | UnsupportedOperationException noLinks) {
             if (!Files.isRegularFile(link)) HeldFiles.move(blob, link, StandardCopyOption.ATOMIC_MOVE);
         }

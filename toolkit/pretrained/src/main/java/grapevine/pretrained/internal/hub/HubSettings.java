@@ -5,6 +5,7 @@ import grapevine.base.files.UserCache;
 import grapevine.data.DataFolder;
 import grapevine.data.io.HubEndpoint;
 import grapevine.data.io.Reading;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -15,11 +16,15 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The environment variables of the hub's Python client. A system property of the same name takes precedence. */
 public final class HubSettings {
     private static final long MAX_SECONDS = 86_400;
+    private static final Pattern VARIABLE =
+            Pattern.compile("\\$\\w+|\\$\\{\\w+}" + (File.separatorChar == '\\' ? "|%\\w+%" : ""));
 
     private final UnaryOperator<String> variables;
 
@@ -41,16 +46,19 @@ public final class HubSettings {
                 .findFirst();
     }
 
-    private boolean isTrue(String... names) {
+    boolean isTrue(String... names) {
         return Set.of("1", "ON", "YES", "TRUE")
                 .contains(variable(names).orElse("").toUpperCase(Locale.ROOT));
     }
 
+    /** As in Python, a leading ~ is the home folder, and variables that are set give their values. */
     private Optional<Path> path(String... names) {
         return variable(names)
-                .map(path -> path.equals("~") || path.startsWith("~/")
-                        ? Path.of(UserCache.home().toString(), path.substring(1))
-                        : Path.of(path));
+                .map(path -> path.equals("~") || path.startsWith("~/") ? UserCache.home() + path.substring(1) : path)
+                .map(path -> Path.of(VARIABLE.matcher(path).replaceAll(found -> {
+                    String value = variables.apply(found.group().replaceAll("\\W", ""));
+                    return Matcher.quoteReplacement(value == null ? found.group() : value);
+                })));
     }
 
     private Path home() {
@@ -92,17 +100,27 @@ public final class HubSettings {
         return HubEndpoint.of(variables.apply("HF_ENDPOINT"));
     }
 
-    /** The token in HF_TOKEN, or else the one that {@code hf auth login} has stored. */
+    /** The token of the profile HF_PROFILE, or else that in HF_TOKEN, or else the one that {@code hf auth login} has stored. */
     Optional<String> token() {
         if (isTrue("HF_HUB_DISABLE_IMPLICIT_TOKEN")) return Optional.empty();
-        Optional<String> token = variable("HF_TOKEN", "HUGGING_FACE_HUB_TOKEN").or(this::storedToken);
+        Path file = path("HF_TOKEN_PATH").orElseGet(() -> home().resolve("token"));
+        Optional<String> profile = variable("HF_PROFILE");
+        Optional<String> token = profile.isPresent()
+                ? text(file.resolveSibling("stored_tokens")).flatMap(all -> ofProfile(profile.get(), all))
+                : variable("HF_TOKEN", "HUGGING_FACE_HUB_TOKEN").or(() -> text(file));
         if (token.isPresent() && !token.get().matches("[!-~]+")) // Java's own error would show the token
         throw new IllegalArgumentException("HF_TOKEN needs printable ASCII characters without spaces, got others");
         return token;
     }
 
-    private Optional<String> storedToken() {
-        Path file = path("HF_TOKEN_PATH").orElseGet(() -> home().resolve("token"));
+    /** Finds it in the text of an INI file, which has a section for each login. */
+    private static Optional<String> ofProfile(String profile, String tokens) {
+        Matcher entry = Pattern.compile("(?m)^\\[oauth-" + Pattern.quote(profile) + "][^\\[]*?^hf_token *[=:] *(\\S+)")
+                .matcher(tokens);
+        return entry.find() ? Optional.of(entry.group(1)) : Optional.empty();
+    }
+
+    private static Optional<String> text(Path file) {
         if (!Files.isRegularFile(file)) return Optional.empty();
         try {
             return Optional.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip())
