@@ -106,7 +106,8 @@ public record PretrainedModel(String name, String commit, Path folder, String sh
      * The model in a folder, as {@code save_pretrained} writes it: config.json, model.safetensors or its shards, and for
      * texts tokenizer.json.
      *
-     * @throws IllegalArgumentException if files are missing or damaged, or the model has another architecture
+     * @throws IllegalArgumentException if files are missing or damaged, the model has another architecture, or the
+     *     folder also holds PEFT's adapters
      */
     public static PretrainedModel of(Path folder) {
         require(
@@ -118,6 +119,11 @@ public record PretrainedModel(String name, String commit, Path folder, String sh
     /** Checks the architecture and the headers, and returns the checksum. */
     private static String checked(ModelFolder files) {
         new ModelFiles(files).close();
+        require(
+                !files.has(ModelFolder.ADAPTERS),
+                files.name() + " needs a folder without " + ModelFolder.ADAPTERS
+                        + ", got one whose adapters transformers would"
+                        + " add; move them to a folder of their own, and call startFrom(file) to use them");
         return files.sha256();
     }
 

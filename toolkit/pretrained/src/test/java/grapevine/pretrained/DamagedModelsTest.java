@@ -221,6 +221,9 @@ class DamagedModelsTest {
                 "bert-cls | config_sentence_transformers.json | truncate_dim | 4",
                 "resnet-basic | config.json | hidden_act | 'silu'",
                 "resnet-basic | config.json | depths | [1, 1]",
+                "resnet-basic | config.json | of_a_later_version | false",
+                "resnet-shards | preprocessor_config.json | do_flip_channel_order | true",
+                "timm-basic | config.json | model_args | {output_stride: 8}",
                 "timm-basic | config.json | architecture | 'resnet18d'",
                 "timm-basic | config.json | global_pool | 'max'",
                 "resnet-shards | model.safetensors.index.json | weight_map | {a: '../other.safetensors'}"

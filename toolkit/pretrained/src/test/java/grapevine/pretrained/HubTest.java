@@ -129,6 +129,68 @@ class HubTest {
                         .getMessage());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aModelThatTheHubHasLostIsTakenFromTheCache(boolean explains) throws IOException {
+        PretrainedModel model = PretrainedModel.of(NAME);
+        asInANewProcess();
+        hub.removed = true;
+        hub.explains = explains;
+        assertContains("is taken from the cache", printed(() -> assertEquals(model, PretrainedModel.of(NAME))));
+        assertContains("check the spelling", refusal(() -> PretrainedModel.of("owner/other")));
+    }
+
+    @Test
+    void aBranchThatTheHubNoLongerHasIsRefusedAsInPython() throws IOException {
+        PretrainedModel.of(NAME);
+        Files.copy(cached.resolve("refs/main"), cached.resolve("refs/old"));
+        assertContains("got none for owner/model at old", refusal(() -> PretrainedModel.of(NAME, "old")));
+    }
+
+    @Test
+    void variablesInPathsAreExpandedIfTheyAreSet() throws IOException {
+        hub.token = TOKEN;
+        Files.writeString(caches.folder().resolve("login"), TOKEN);
+        caches.set("SCRATCH", caches.folder());
+        caches.set("HF_TOKEN_PATH", "${SCRATCH}/login");
+        caches.set("HF_HOME", "$SCRATCH/$NOT_SET");
+        assertWhole();
+        assertTrue(Files.isDirectory(caches.folder().resolve("$NOT_SET/hub/models--owner--model")));
+        caches.set("HF_HUB_CACHE", "${SCRATCH}/models");
+        assertWhole();
+        assertTrue(Files.isDirectory(caches.folder().resolve("models/models--owner--model")));
+    }
+
+    @Test
+    void aProfileOverrulesTheToken() throws IOException {
+        hub.token = TOKEN;
+        Files.writeString(
+                Files.createDirectories(caches.home()).resolve("stored_tokens"),
+                "[oauth-home]\nhf_token = hf_other\n\n[oauth-lab]\nexpires_at = 1\nhf_token = " + TOKEN + "\n");
+        caches.set("HF_TOKEN", TOKEN);
+        caches.set("HF_PROFILE", "missing");
+        assertContains("HTTP status 401", refusal(() -> PretrainedModel.of(NAME)));
+        caches.set("HF_TOKEN", "hf_other");
+        caches.set("HF_PROFILE", "lab");
+        assertWhole();
+    }
+
+    @Test
+    void linksCanBeTurnedOff() {
+        caches.set("HF_HUB_DISABLE_SYMLINKS", "1");
+        assertWhole();
+        assertFalse(Files.isSymbolicLink(snapshot(TENSORS)));
+    }
+
+    @Test
+    void theTokenFilesOfEarlierVersionsAreDownloadedAndChecked() throws IOException {
+        Path other = TinyModels.copy("bert", caches.folder().resolve("other"));
+        Files.writeString(other.resolve("added_tokens.json"), "{\"<new>\": 68}");
+        hub.publish("main", SECOND, other);
+        assertContains("in added_tokens.json, got <new>", refusal(() -> new TextEmbedding(PretrainedModel.of(NAME))
+                .apply("card")));
+    }
+
     @Test
     void theFewerFilesThatPythonCachedAreRefusedOrCompleted() throws IOException {
         PretrainedModel whole = PretrainedModel.of(NAME);

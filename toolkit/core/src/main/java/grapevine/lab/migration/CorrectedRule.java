@@ -332,6 +332,11 @@ enum CorrectedRule {
             "",
             "a language model's final scores came from a sample of the test texts",
             RuleConcerns::samplesTestTexts),
+    IGNORED_MODEL_FILES(
+            7,
+            "",
+            "a language model's own output layer or rope_scaling could be ignored",
+            RuleConcerns::samplesTestTexts),
     SAMPLED_CLIENTS(7, "", "final scores came from a sample of the clients", RuleConcerns::samplesClients),
     NORMALS_OF_EACH_JAVA(7, "", "normal noise depended on the version of Java", RuleConcerns::drawsNormals),
     SEEDED_NOISE(

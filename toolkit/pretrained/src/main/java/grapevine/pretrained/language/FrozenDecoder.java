@@ -8,6 +8,7 @@ import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.index.NDIndex;
 import grapevine.machine.TorchScript;
+import grapevine.pretrained.internal.files.Json;
 import grapevine.pretrained.internal.files.ModelFiles;
 import grapevine.pretrained.internal.files.Tokenizer;
 import grapevine.tasks.transformer.LayerCode;
@@ -39,6 +40,7 @@ final class FrozenDecoder {
     private final DecoderConfig sizes;
     private final NDManager manager;
     private final Tokenizer tokenizer;
+    private final Json generation;
     private final NDArray embedding;
     private final NDList positions = new NDList(); // the embedding of GPT-2
     private final NDList head = new NDList(); // the output layer and the norm before it
@@ -54,8 +56,9 @@ final class FrozenDecoder {
         this.manager = manager;
         sizes = DecoderConfig.of(files);
         String table = sizes.gpt2() ? "transformer.wte.weight" : "model.embed_tokens.weight";
+        if (sizes.tied() && files.has(DecoderConfig.HEAD)) table = DecoderConfig.HEAD;
         embedding = read(files, table, sizes.vocabulary(), sizes.width());
-        head.add(sizes.tied() ? embedding : read(files, "lm_head.weight", sizes.vocabulary(), sizes.width()));
+        head.add(sizes.tied() ? embedding : read(files, DecoderConfig.HEAD, sizes.vocabulary(), sizes.width()));
         head.add(read(files, sizes.gpt2() ? "transformer.ln_f.weight" : "model.norm.weight", sizes.width()));
         List<String> arguments = new ArrayList<>(List.of("x", "output", "norm"));
         if (sizes.gpt2()) {
@@ -64,6 +67,8 @@ final class FrozenDecoder {
             arguments.add("norm_bias");
         }
         for (int layer = 0; layer < sizes.layers(); layer++) layers.add(read(files, layer));
+        files.requireAllRead();
+        generation = files.generation();
         lookUp = TorchScript.differentiable(manager, LayerCode.LOOK_UP, "x", "weight");
         String last = "return torch.linear(" + LayerScript.norm(sizes, "x", "norm") + ", output)";
         logits = TorchScript.differentiable(manager, last, arguments.toArray(String[]::new));
@@ -90,10 +95,8 @@ final class FrozenDecoder {
         return weights;
     }
 
-    /** The first files of GPT-2 leave out the beginning of their names. */
     private NDArray read(ModelFiles files, String name, long... shape) {
-        String shorter = name.replaceFirst("^transformer\\.", "");
-        return files.tensor(manager, files.has(shorter) ? shorter : name, shape);
+        return files.tensor(manager, name, shape);
     }
 
     /** The model with this checksum on the device of a manager; its files are opened only if it is not in memory. */
@@ -119,6 +122,13 @@ final class FrozenDecoder {
 
     Tokenizer tokenizer() {
         return tokenizer;
+    }
+
+    /** What divides the logits of tokens that a text already has. Refuses other settings that change generated texts. */
+    float repetitionPenalty() {
+        double penalty = generation.known("generate").number("repetition_penalty", 1);
+        if (penalty <= 0) throw generation.refused("a positive repetition_penalty", penalty);
+        return (float) penalty;
     }
 
     /** From token numbers (B, T), the first of which has this position, to vectors (B, T, width). */

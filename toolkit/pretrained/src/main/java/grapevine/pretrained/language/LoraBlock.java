@@ -212,7 +212,7 @@ public final class LoraBlock extends AbstractBlock implements AdaptedModel, Orde
 
     @Override
     public void checkAdapterConfig(Path file) {
-        PeftConfig.check(file, adapters);
+        PeftConfig.check(file, adapters, sizes.layers());
     }
 
     @Override
@@ -273,6 +273,7 @@ public final class LoraBlock extends AbstractBlock implements AdaptedModel, Orde
                 given.length >= 1 && given.length + (long) tokens <= sizes.positions(),
                 "generate(prompt, tokens) needs a prompt, and at most " + sizes.positions() + " tokens in all, got "
                         + given.length + " and " + tokens);
+        float penalty = decoder.repetitionPenalty();
         long[] text = Arrays.copyOf(given, given.length + tokens);
         NDArray past = scope.zeros(new Shape(sizes.layers(), 2, 1, sizes.groups(), text.length, sizes.headWidth()));
         List<NDList> weights = new ArrayList<>();
@@ -281,7 +282,10 @@ public final class LoraBlock extends AbstractBlock implements AdaptedModel, Orde
         while (length < text.length)
             try (NDManager step = scope.newSubManager()) {
                 if (Thread.currentThread().isInterrupted()) throw new CancellationException();
-                int next = choice.applyAsInt(next(step, Arrays.copyOfRange(text, seen, length), seen, weights, past));
+                float[] logits = next(step, Arrays.copyOfRange(text, seen, length), seen, weights, past);
+                for (long token : Arrays.stream(text, 0, length).distinct().toArray())
+                    logits[(int) token] *= logits[(int) token] < 0 ? penalty : 1 / penalty;
+                int next = choice.applyAsInt(logits);
                 if (sizes.ends().contains((double) next)) break;
                 seen = length;
                 text[length++] = next;

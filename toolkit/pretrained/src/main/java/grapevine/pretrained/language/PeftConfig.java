@@ -1,53 +1,19 @@
 package grapevine.pretrained.language;
 
 import com.google.gson.GsonBuilder;
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
 import grapevine.base.Quoted;
 import grapevine.pretrained.internal.files.Json;
 import grapevine.pretrained.internal.files.ModelFolder;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.IntStream;
 
 /** Writes and checks the adapter_config.json of the library PEFT. */
 final class PeftConfig {
     private static final int DEFAULT_RANK = 8, DEFAULT_ALPHA = 8;
     private static final double ROUNDING = 1e-6;
-
-    /** Settings that are checked one by one, that the names of the tensors show, or that change no result. */
-    private static final Set<String> KNOWN = Set.of(
-            "peft_type",
-            "task_type",
-            "r",
-            "lora_alpha",
-            "use_rslora",
-            "lora_dropout",
-            "bias",
-            "init_lora_weights",
-            "base_model_name_or_path",
-            "target_modules",
-            "exclude_modules",
-            "layers_to_transform",
-            "layers_pattern",
-            "revision",
-            "inference_mode",
-            "auto_mapping",
-            "peft_version",
-            "runtime_config",
-            "megatron_core",
-            "qalora_group_size",
-            "fan_in_fan_out",
-            "merge_weights",
-            "eva_config",
-            "ensure_weight_tying");
-
-    /** The other ways to initialise adapters, such as PiSSA, change the frozen weights. */
-    private static final Set<String> PLAIN_STARTS = Set.of("true", "false", "gaussian", "orthogonal", "eva", "nora");
 
     private PeftConfig() {}
 
@@ -79,20 +45,14 @@ final class PeftConfig {
         return number;
     }
 
-    /** Refuses a file whose adapters would compute something else here. Settings that are unknown have to be off. */
-    static void check(Path file, Adapters adapters) {
+    /** Refuses a file whose adapters would compute something else here. */
+    static void check(Path file, Adapters adapters, int layers) {
         Json config = new ModelFolder("it", file.toAbsolutePath().getParent())
-                .json(file.getFileName().toString());
+                .json(file.getFileName().toString())
+                .known(ModelFolder.ADAPTERS);
         if (!config.has("peft_type")) throw config.refused("LORA as peft_type", "none");
-        config.require("peft_type", "LORA");
-        config.require("task_type", "CAUSAL_LM");
-        config.require("bias", "none");
-        for (String key : config.keys())
-            if (!KNOWN.contains(key) && !isOff(config.json().get(key)))
-                throw config.refused("plain LoRA", "the setting " + key);
-        if (config.json().get("init_lora_weights") instanceof JsonPrimitive start
-                && !PLAIN_STARTS.contains(start.getAsString()))
-            throw config.refused("an init_lora_weights that leaves the frozen model as it is", start.getAsString());
+        for (int layer = adapters.first(); layer < layers; layer++)
+            for (Projection projection : adapters.projections()) requireTarget(config, projection, layer);
         requireScale(config, adapters);
         String base = config.text("base_model_name_or_path", "");
         if (adapters.model() != null
@@ -121,10 +81,31 @@ final class PeftConfig {
                     + ").alpha(" + whole(alpha) + ")");
     }
 
-    private static boolean isOff(JsonElement value) {
-        return value.isJsonNull()
-                || value.equals(new JsonPrimitive(false))
-                || value.equals(new JsonArray())
-                || value.equals(new JsonObject());
+    /** PEFT would load no adapter for a layer that the file does not select. */
+    private static void requireTarget(Json config, Projection projection, int layer) {
+        String path = projection.path(layer);
+        Json targets = config.get("target_modules"), excluded = config.get("exclude_modules");
+        Json numbers = config.get("layers_to_transform"), patterns = config.get("layers_pattern");
+        boolean usual = List.of("q_proj", "v_proj", "c_attn").contains(projection.label());
+        targets.expect(targets.isNull() ? usual : selects(targets, path), "a choice that has " + path);
+        excluded.expect(excluded.isNull() || !selects(excluded, path), "a choice without " + path);
+        if (texts(numbers).isEmpty()) return;
+        numbers.expect(texts(numbers).contains(String.valueOf(layer)), "a choice that has " + layer);
+        patterns.expect(
+                texts(patterns).isEmpty()
+                        || texts(patterns).stream().anyMatch(name -> path.matches("(.*\\.)?" + name + "\\.\\d+\\..*")),
+                "the name of the layers in " + path);
+    }
+
+    /** Layers are chosen by a list of the ends of their names, or by a regular expression. */
+    private static boolean selects(Json choice, String path) {
+        if (choice.isList()) return texts(choice).stream().anyMatch(end -> ("." + path).endsWith("." + end));
+        return choice.text().equalsIgnoreCase("all-linear") || path.matches(choice.text());
+    }
+
+    /** The members of a list, or a single value. */
+    private static List<String> texts(Json value) {
+        if (value.isNull()) return List.of();
+        return value.isList() ? value.list().stream().map(Json::text).toList() : List.of(value.text());
     }
 }

@@ -30,7 +30,6 @@ final class Bert {
     private final ModelFiles files;
     private final NDManager manager;
     private final boolean distilled, gelu;
-    private final String prefix;
     private final int width, heads;
     private final float epsilon;
     private final NDArray words, positions;
@@ -50,25 +49,21 @@ final class Bert {
                 "features of texts need a BERT or DistilBERT, such as sentence-transformers/all-MiniLM-L6-v2, got "
                         + files.name());
         Json config = files.config();
-        config.require("position_embedding_type", "absolute");
-        if (config.flag("is_decoder", false)) throw config.refused("an encoder", "is_decoder");
-        String activation = config.text(named("hidden_act", "activation"), "gelu");
-        gelu = activation.equals("gelu");
-        if (!gelu && !activation.equals("relu")) throw config.refused("the activation gelu or relu", activation);
-        width = config.size(named("hidden_size", "dim"));
-        heads = config.size(named("num_attention_heads", "n_heads"));
+        gelu = config.text(named("hidden_act", "activation"), "gelu").equals("gelu");
+        width = config.size(config.first("hidden_size", "dim"));
+        heads = config.size(config.first("num_attention_heads", "n_heads"));
         if (width % heads != 0) throw config.refused("a number of heads that divides " + width, heads);
         epsilon = distilled ? 1e-12f : (float) config.number("layer_norm_eps", 1e-12);
-        prefix = files.has("embeddings.word_embeddings.weight") ? "" : named("bert.", "distilbert.");
         words = embeddings("word", config.size("vocab_size"));
         positions = embeddings("position", config.size("max_position_embeddings"));
         NDArray allTypes = distilled ? null : embeddings("token_type", config.size("type_vocab_size", 2));
         types = distilled ? null : allTypes.sub(allTypes.get(0));
         if (!distilled) positions.addi(allTypes.get(0));
         norm = norm("embeddings.LayerNorm");
-        int depth = config.size(named("num_hidden_layers", "n_layers"));
+        int depth = config.size(config.first("num_hidden_layers", "n_layers"));
         int inner = config.size(named("intermediate_size", "hidden_dim"));
         for (int k = 0; k < depth; k++) layers.add(layer(named("encoder", "transformer") + ".layer." + k + ".", inner));
+        files.requireAllRead();
     }
 
     private String named(String bert, String distilBert) {
@@ -76,7 +71,7 @@ final class Bert {
     }
 
     private NDArray embeddings(String kind, int rows) {
-        return files.tensor(manager, prefix + "embeddings." + kind + "_embeddings.weight", rows, width);
+        return files.tensor(manager, "embeddings." + kind + "_embeddings.weight", rows, width);
     }
 
     private Layer layer(String name, int inner) {
@@ -92,16 +87,11 @@ final class Bert {
     }
 
     private Affine dense(String name, int out, int in) {
-        return new Affine(
-                files.tensor(manager, prefix + name + ".weight", out, in),
-                files.tensor(manager, prefix + name + ".bias", out));
+        return new Affine(files.tensor(manager, name + ".weight", out, in), files.tensor(manager, name + ".bias", out));
     }
 
     private Affine norm(String name) {
-        boolean tensorFlow = files.has(prefix + name + ".gamma"); // the names in Google's own files
-        return new Affine(
-                files.tensor(manager, prefix + name + (tensorFlow ? ".gamma" : ".weight"), width),
-                files.tensor(manager, prefix + name + (tensorFlow ? ".beta" : ".bias"), width));
+        return new Affine(files.tensor(manager, name + ".weight", width), files.tensor(manager, name + ".bias", width));
     }
 
     int width() {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param normalised whether the result is scaled to length 1
  */
 record Pooling(List<Mode> modes, boolean normalised) {
-    private static final String FOLDER = "1_Pooling", FLAG = "pooling_mode_";
+    private static final String FOLDER = "1_Pooling";
 
     /** In the order in which sentence-transformers concatenates them. */
     enum Mode {
@@ -30,7 +30,7 @@ record Pooling(List<Mode> modes, boolean normalised) {
 
         Mode(String word, String flag) {
             this.word = word;
-            this.flag = FLAG + flag;
+            this.flag = "pooling_mode_" + flag;
         }
     }
 
@@ -52,11 +52,6 @@ record Pooling(List<Mode> modes, boolean normalised) {
 
     private static List<Mode> modes(Json config) {
         String needs = "pooling by cls, max, mean or mean_sqrt_len_tokens", word = config.text("pooling_mode", "");
-        for (String key : config.keys())
-            if (key.startsWith(FLAG)
-                    && config.flag(key, false)
-                    && Stream.of(Mode.values()).noneMatch(mode -> mode.flag.equals(key)))
-                throw config.refused(needs, key);
         List<Mode> modes = Stream.of(Mode.values())
                 .filter(mode -> word.isEmpty() ? config.flag(mode.flag, false) : mode.word.equals(word))
                 .toList();

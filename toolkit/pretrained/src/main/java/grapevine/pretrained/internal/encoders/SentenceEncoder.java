@@ -38,10 +38,10 @@ public final class SentenceEncoder {
         Json prompts = files.json("config_sentence_transformers.json");
         String prompt = prompts.object("prompts").text(prompts.text("default_prompt_name", ""), "");
         if (!prompt.isEmpty()) throw prompts.refused("no default prompt", prompt);
-        if (prompts.has("truncate_dim")) throw prompts.refused("vectors of full length", "truncate_dim");
         Json settings = files.json("sentence_bert_config.json");
         lowerCase = settings.flag("do_lower_case", false);
-        double stated = files.json("tokenizer_config.json").number("model_max_length", bert.maxTokens());
+        Json lengths = files.json("tokenizer_config.json");
+        double stated = lengths.number(lengths.first("model_max_length", "max_len"), bert.maxTokens());
         int most = (int) Math.min(bert.maxTokens(), settings.number("max_seq_length", stated));
         if (most < MIN_TOKENS) throw settings.refused("room for at least " + MIN_TOKENS + " tokens", most);
         tokenizer = files.tokenizer(most);

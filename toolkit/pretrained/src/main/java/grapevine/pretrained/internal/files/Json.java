@@ -55,7 +55,7 @@ public final class Json {
         }
     }
 
-    /** Reads a file of a model. A missing file is empty, and an array is found under the key {@code entries}. */
+    /** Reads a file of a model. A missing file is empty, and the array of modules.json is under the key {@code entries}. */
     static Json read(String model, Path folder, String file, int maxBytes) {
         Path path = folder.resolve(file);
         Json made = new Json(model, file, "the content", new JsonObject());
@@ -64,7 +64,8 @@ public final class Json {
             if (Files.size(path) > maxBytes) throw made.refused("at most " + maxBytes + " bytes", Files.size(path));
             Json all = parse(model, file, Files.readAllBytes(path));
             if (all.value.isJsonObject()) return all;
-            if (!all.isList()) throw made.refused("a JSON object", all.isNull() ? "none" : "something else");
+            if (!all.isList() || !file.equals(ModelFolder.MODULES))
+                throw made.refused("a JSON object", all.isNull() ? "none" : "something else");
             made.json().add("entries", all.value);
             return made;
         } catch (IOException e) {
@@ -93,6 +94,22 @@ public final class Json {
         if (!holds) throw isNot(what);
     }
 
+    /** This object, if a list in keys.txt has each of its keys with its value. */
+    public Json known(String list) {
+        json().asMap().forEach((name, member) -> {
+            if (member.isJsonNull()) return;
+            List<String> values = KnownKeys.find(list, name)
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            model + " needs keys whose effect is known in " + file + ", got " + shown(name)
+                                    + "; if it changes nothing, remove it from a copy of the folder"))
+                    .values();
+            String got = member.isJsonPrimitive() ? member.getAsString() : member.toString();
+            if (!values.isEmpty() && !values.contains(got))
+                throw refused(String.join(" or ", values) + " as " + shown(name), got);
+        });
+        return this;
+    }
+
     /** The key under which it, or its list, stands. */
     public String key() {
         return key;
@@ -104,6 +121,10 @@ public final class Json {
 
     public boolean isList() {
         return value.isJsonArray();
+    }
+
+    boolean isObject() {
+        return value.isJsonObject();
     }
 
     /** The object as it was read. */
@@ -123,6 +144,11 @@ public final class Json {
 
     public boolean has(String name) {
         return !get(name).isNull();
+    }
+
+    /** Of two names for one key, the first if this object has it, and else the second. */
+    public String first(String name, String otherwise) {
+        return has(name) ? name : otherwise;
     }
 
     /** The only member of an object, such as {@code as_int} in <code>{"as_int": 3}</code>. */
@@ -146,10 +172,13 @@ public final class Json {
 
     /** A member that is a text, and nothing else. */
     public String text(String name, String otherwise) {
-        Json member = get(name);
-        if (member.isNull()) return otherwise;
-        member.expect(member.value instanceof JsonPrimitive text && text.isString(), "a text");
-        return member.text();
+        return has(name) ? get(name).string() : otherwise;
+    }
+
+    /** A text, and nothing else. */
+    String string() {
+        expect(value instanceof JsonPrimitive text && text.isString(), "a text");
+        return text();
     }
 
     /** Refuses another text than this one, which is also the default. */

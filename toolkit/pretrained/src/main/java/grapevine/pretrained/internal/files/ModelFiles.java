@@ -7,7 +7,6 @@ import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import com.sun.management.OperatingSystemMXBean;
-import grapevine.base.Quoted;
 import grapevine.data.io.Reading;
 import grapevine.inference.safetensors.SafetensorsReader;
 import grapevine.machine.RawMemory;
@@ -16,9 +15,11 @@ import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * An open model: its configuration, its tokenizer, and its tensors one at a time as float32. For one thread. Arrays and
@@ -38,7 +39,10 @@ public final class ModelFiles implements AutoCloseable {
     private final Architecture architecture;
     private final boolean withTokenizerSettings;
     private final Map<String, SafetensorsReader> shards = new LinkedHashMap<>();
-    private final Map<String, String> shardOf = new LinkedHashMap<>();
+    private final Map<String, Stored> tensors = new LinkedHashMap<>(); // by their plain names
+    private final Set<String> read = new HashSet<>();
+
+    private record Stored(String shard, String name) {}
 
     /** Checks the architecture and the headers of all files with tensors. */
     public ModelFiles(ModelFolder folder) {
@@ -64,9 +68,17 @@ public final class ModelFiles implements AutoCloseable {
                 reading(shard, () -> new SafetensorsReader(folder.path().resolve(shard)));
         shards.put(shard, reader);
         for (String tensor : reader.names())
-            if (shardOf.put(tensor, shard) != null)
+            if (tensors.put(plain(tensor), new Stored(shard, tensor)) != null)
                 throw new IllegalArgumentException(
-                        name() + " needs each tensor once, got " + Quoted.of(tensor) + " in two files");
+                        name() + " needs each tensor once, got " + Json.shown(tensor) + " twice");
+    }
+
+    /** A name without the prefix that a model with a head adds, and without TensorFlow's words for a normalisation. */
+    private String plain(String tensor) {
+        String prefix = architecture == Architecture.GPT2 ? "transformer" : "model|bert|distilbert|resnet";
+        return tensor.replaceFirst("^(" + prefix + ")\\.", "")
+                .replace("LayerNorm.gamma", "LayerNorm.weight")
+                .replace("LayerNorm.beta", "LayerNorm.bias");
     }
 
     private void requireMemory() {
@@ -106,12 +118,17 @@ public final class ModelFiles implements AutoCloseable {
 
     /** The file config.json. */
     public Json config() {
-        return json(ModelFolder.CONFIG);
+        return folder.config();
     }
 
-    /** One of {@link ModelFolder#OPTIONAL}, such as generation_config.json; empty if the model has none. */
+    /** One of {@link ModelFolder#OPTIONAL}, such as modules.json; empty if the model has none. Unknown keys are refused. */
     public Json json(String file) {
-        return folder.json(file);
+        return folder.json(file).known(file);
+    }
+
+    /** The settings for generating texts, whose keys are not checked yet. */
+    public Json generation() {
+        return folder.json(folder.has(ModelFolder.GENERATION) ? ModelFolder.GENERATION : ModelFolder.CONFIG);
     }
 
     /** A tokenizer that cuts no text; the caller closes it. */
@@ -124,18 +141,28 @@ public final class ModelFiles implements AutoCloseable {
         return new Tokenizer(folder, maxTokens, withTokenizerSettings);
     }
 
-    /** The names of all tensors. */
+    /** The plain names of all tensors. */
     public List<String> names() {
-        return List.copyOf(shardOf.keySet());
+        return List.copyOf(tensors.keySet());
     }
 
     public boolean has(String tensor) {
-        return shardOf.containsKey(tensor);
+        return tensors.containsKey(plain(tensor));
     }
 
     public List<Long> shape(String tensor) {
         require(has(tensor), name() + " needs the tensor " + tensor + " for its config.json, got none");
-        return shards.get(shardOf.get(tensor)).shape(tensor);
+        Stored stored = tensors.get(plain(tensor));
+        return shards.get(stored.shard()).shape(stored.name());
+    }
+
+    /** Refuses a tensor that has not been read, unless keys.txt says that this architecture does without it. */
+    public void requireAllRead() {
+        tensors.forEach((tensor, stored) -> require(
+                read.contains(tensor)
+                        || KnownKeys.find(architecture + ".tensors", tensor).isPresent(),
+                name() + " needs only the tensors of the model in its config.json, got also "
+                        + Json.shown(stored.name())));
     }
 
     /**
@@ -149,19 +176,21 @@ public final class ModelFiles implements AutoCloseable {
         require(
                 stored.equals(expected),
                 name() + " needs the shape " + expected + " of " + tensor + " for its config.json, got " + stored);
-        String shard = shardOf.get(tensor);
+        read.add(plain(tensor));
+        String shard = tensors.get(plain(tensor)).shard(),
+                name = tensors.get(plain(tensor)).name();
         SafetensorsReader reader = shards.get(shard);
-        long size = reading(shard, () -> reader.size(tensor));
+        long size = reading(shard, () -> reader.size(name));
         require(
                 size >= 1 && size <= MAX_NUMBERS,
                 name() + " needs 1 to " + MAX_NUMBERS + " numbers in " + tensor + ", got " + size);
         if (!RawMemory.usable(manager.getDevice())
                 || !manager.getEngine().getEngineName().equals("PyTorch"))
-            return manager.create(reading(shard, () -> reader.read(tensor)).values(), new Shape(shape));
+            return manager.create(reading(shard, () -> reader.read(name)).values(), new Shape(shape));
         NDArray array = manager.create(new Shape(shape), DataType.FLOAT32);
         return reading(shard, () -> {
             reader.read(
-                    tensor,
+                    name,
                     array.toByteBuffer(true).order(ByteOrder.nativeOrder()).asFloatBuffer());
             return array;
         });

@@ -24,6 +24,8 @@ public record ModelFolder(String name, Path path) {
     public static final String MODULES = "modules.json";
     public static final String GENERATION = "generation_config.json";
     static final String TOKENIZER = "tokenizer.json", TOKENIZER_CONFIG = "tokenizer_config.json";
+    public static final String ADAPTERS = "adapter_config.json";
+    static final String SPECIAL_TOKENS = "special_tokens_map.json", ADDED_TOKENS = "added_tokens.json";
     private static final String PREPROCESSOR = "preprocessor_config.json";
     private static final List<String> OF_MODULES =
             List.of("sentence_bert_config.json", "config_sentence_transformers.json", "1_Pooling/config.json");
@@ -32,6 +34,9 @@ public record ModelFolder(String name, Path path) {
     public static final List<String> OPTIONAL = Stream.concat(
                     Stream.of(TOKENIZER, TOKENIZER_CONFIG, GENERATION, PREPROCESSOR, MODULES), OF_MODULES.stream())
             .toList();
+
+    /** Further files that transformers reads. A model is refused if they would change it, so no checksum covers them. */
+    public static final List<String> CHECKED = List.of(SPECIAL_TOKENS, ADDED_TOKENS, ADAPTERS);
 
     private static final int MAX_SHARDS = 1000, MAX_JSON_BYTES = 1 << 23;
     private static final Map<List<?>, String> CHECKSUMS = new ConcurrentHashMap<>();
@@ -50,6 +55,11 @@ public record ModelFolder(String name, Path path) {
     public Architecture architecture() {
         require(CONFIG);
         return Architecture.of(name, json(CONFIG));
+    }
+
+    /** The file config.json; refuses other architectures, and keys that are not followed. */
+    public Json config() {
+        return json(CONFIG).known(architecture().name());
     }
 
     /** Those of {@link #OPTIONAL} that this model would do without, but with other results. */

@@ -20,11 +20,8 @@ import java.util.regex.Pattern;
 public final class ResNetTensors {
     private static final List<Double> IMAGENET_MEAN = List.of(0.485, 0.456, 0.406);
     private static final List<Double> IMAGENET_DEVIATION = List.of(0.229, 0.224, 0.225);
-    /** Arguments of a timm model that show in its tensors, or matter only in training. */
-    private static final Set<String> TIMM_ARGUMENTS =
-            Set.of("layers", "channels", "base_width", "num_classes", "drop_rate", "drop_path_rate", "zero_init_last");
 
-    private static final Pattern TRANSFORMERS = Pattern.compile("(?:resnet\\.)?(?:embedder\\.embedder|encoder\\.stages"
+    private static final Pattern TRANSFORMERS = Pattern.compile("(?:embedder\\.embedder|encoder\\.stages"
             + "\\.(?<stage>\\d)\\.layers\\.(?<block>\\d{1,3})\\.(?:shortcut|layer\\.(?<layer>\\d)))"
             + "\\.(?<kind>convolution|normalization)\\.(?<tensor>\\w+)");
 
@@ -41,10 +38,7 @@ public final class ResNetTensors {
         require(
                 timm || files.architecture() == Architecture.RESNET,
                 "images need a ResNet, such as timm/resnet18.a1_in1k, got " + files.name() + ", a model for texts");
-        config.require("hidden_act", "relu");
-        config.require("global_pool", "avg");
-        for (String argument : config.object("model_args").keys())
-            if (!TIMM_ARGUMENTS.contains(argument)) throw config.refused("a plain ResNet", "the argument " + argument);
+        config.object("model_args").known("model_args");
         for (String name : files.names())
             if (!name.endsWith(".num_batches_tracked"))
                 require(
@@ -103,10 +97,7 @@ public final class ResNetTensors {
     /** Whether a block has three convolutions instead of two. */
     public boolean bottleneck() {
         if (timm) return !Set.of("18", "34").contains(timmLayers());
-        String type = config.text("layer_type", "bottleneck");
-        if (!Set.of("basic", "bottleneck").contains(type))
-            throw config.refused("basic or bottleneck as layer_type", type);
-        return type.equals("bottleneck");
+        return config.text("layer_type", "bottleneck").equals("bottleneck");
     }
 
     /** The stride of a stage, counted from 1. In torchvision, all but the first have 2. */
@@ -133,7 +124,7 @@ public final class ResNetTensors {
     }
 
     private Json preprocessing() {
-        return timm ? config.object("pretrained_cfg") : files.json("preprocessor_config.json");
+        return timm ? config.object("pretrained_cfg").known("pretrained_cfg") : files.json("preprocessor_config.json");
     }
 
     private List<Double> colours(String key, List<Double> usual, double neutral) {

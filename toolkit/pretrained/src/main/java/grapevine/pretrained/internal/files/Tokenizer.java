@@ -24,7 +24,7 @@ import java.util.stream.LongStream;
 public final class Tokenizer implements AutoCloseable {
     private final String model;
     private final int maxTokens;
-    private final boolean cutsLeft;
+    private final boolean cutsLeft, cleansUp;
     private final HuggingFaceTokenizer tokenizer;
 
     /**
@@ -38,12 +38,10 @@ public final class Tokenizer implements AutoCloseable {
         requireLibrary(System.getProperty("os.name"), System.getProperty("os.arch"));
         Path libraries = Engines.cache(); // this also turns off DJL's downloads and telemetry
         Json file = TokenizerFile.read(folder);
-        if (!withSettings) cutsLeft = false;
-        else {
-            TokenizerSettings settings = new TokenizerSettings(folder, file);
-            settings.apply();
-            cutsLeft = settings.cutsLeft();
-        }
+        TokenizerSettings settings = withSettings ? new TokenizerSettings(folder, file) : null;
+        if (withSettings) settings.apply();
+        cutsLeft = withSettings && settings.cutsLeft();
+        cleansUp = withSettings && settings.cleansUp();
         byte[] json = TokenizerFile.checked(file).getBytes(StandardCharsets.UTF_8);
         try (InputStream in = new ByteArrayInputStream(json)) {
             tokenizer = HuggingFaceTokenizer.newInstance(in, Map.of("padding", "false", "truncation", "false"));
@@ -160,7 +158,8 @@ public final class Tokenizer implements AutoCloseable {
     /** The text of some tokens, without the special ones. */
     public String decode(long... tokens) {
         try {
-            return tokenizer.decode(tokens, true);
+            String text = tokenizer.decode(tokens, true);
+            return cleansUp ? text.replaceAll(" (') | ([.?!,]|n't|'(?:m|s|ve|re))", "$1$2") : text;
         } catch (RuntimeException e) {
             throw damaged(e);
         }

@@ -1,55 +1,38 @@
 package grapevine.pretrained.internal.files;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Applies tokenizer_config.json to tokenizer.json as transformers 5 does, or refuses it. Like that library, it ignores
- * add_bos_token, add_eos_token, do_basic_tokenize and never_split.
- *
- * <p>The other settings are treated as follows:
- *
- * <ul>
- *   <li>{@code do_lower_case}, {@code strip_accents} and {@code tokenize_chinese_chars} are used for BERT's WordPiece,
- *       unless {@code tokenizer_class} is generic.
- *   <li>{@code model_max_length} and {@code truncation_side} are used when a text is cut for its features.
- *   <li>{@code added_tokens_decoder} and special tokens are added if {@code tokenizer.json} lacks them.
- *   <li>{@code add_prefix_space} is ignored for the generic classes, and used if ByteLevel is the only pre-tokenizer.
- *       Otherwise it is refused if it contradicts {@code tokenizer.json}.
- *   <li>{@code split_special_tokens}, and another {@code cls_token}, {@code sep_token} or {@code unk_token}, are
- *       refused.
- *   <li>{@code legacy}, {@code padding_side} and {@code chat_template} are ignored.
- * </ul>
+ * Applies tokenizer_config.json to tokenizer.json as transformers 5 does, or refuses it. The generic classes take
+ * tokenizer.json as it is, and so does a model without settings. Every other class takes only its vocabulary and its
+ * special tokens, and has steps of its own, which tokenizer-classes.json lists.
  */
 final class TokenizerSettings {
-    /** The classes that take tokenizer.json as it is. */
     private static final Set<String> GENERIC = Set.of("PreTrainedTokenizer", "TokenizersBackend");
-
+    private static final String CLASSES = "tokenizer-classes.json", NUMBERED = "added_tokens_decoder";
     private static final List<String> NAMED =
             List.of("bos_token", "eos_token", "unk_token", "sep_token", "pad_token", "cls_token", "mask_token");
     private static final List<String> FLAGS = List.of("single_word", "lstrip", "rstrip", "normalized", "special");
-    private static final String PREFIX = "add_prefix_space";
 
+    private final ModelFolder folder;
     private final Json settings, file;
-    private final boolean generic;
     private boolean changed;
 
     /** For a model and its tokenizer.json, which {@link #apply} changes. */
     TokenizerSettings(ModelFolder folder, Json file) {
+        this.folder = folder;
         this.file = file;
-        settings = folder.json(ModelFolder.TOKENIZER_CONFIG);
-        if (settings.has("entries")) throw settings.refused("a JSON object", "a list");
-        String type =
-                settings.text("tokenizer_class", folder.json(ModelFolder.CONFIG).text("tokenizer_class", ""));
-        generic = !folder.has(ModelFolder.TOKENIZER_CONFIG)
-                || GENERIC.contains(type.replaceFirst("Fast$", ""))
-                || (type.isEmpty() && folder.architecture() == Architecture.LLAMA);
+        settings = folder.json(ModelFolder.TOKENIZER_CONFIG).known(ModelFolder.TOKENIZER_CONFIG);
     }
 
     /** Whether a long text loses its beginning instead of its end. */
@@ -61,119 +44,198 @@ final class TokenizerSettings {
         return side.equals("left");
     }
 
-    /** Changes the tokenizer, and says whether there was anything to change. */
+    /** Whether decoded texts lose the spaces before punctuation. */
+    boolean cleansUp() {
+        return settings.flag("clean_up_tokenization_spaces", false)
+                && !modelType().equals("BPE");
+    }
+
+    /** Changes the tokenizer, and says whether a text may get other tokens by that. */
     boolean apply() {
-        if (settings.flag("split_special_tokens", false)) throw settings.refused("false as split_special_tokens", true);
-        Json model = file.object("model");
-        if (!generic
-                && model.text("type", model.has("max_input_chars_per_word") ? "WordPiece" : "")
-                        .equals("WordPiece")) {
-            normalise();
-            requireMarks();
-        } else if (!generic && settings.has(PREFIX)) prefix(settings.flag(PREFIX, false));
-        addTokens();
+        String type = className();
+        if (!GENERIC.contains(type)) rebuild(type);
+        if (!file.has("added_tokens")) file.json().add("added_tokens", new JsonArray());
+        addTokens(type);
+        if (!settings.has(NUMBERED)) requireNoOthers();
         return changed;
     }
 
-    private void normalise() {
-        JsonObject normalizer = new JsonObject();
-        normalizer.addProperty("type", "BertNormalizer");
-        normalizer.addProperty("clean_text", true);
-        normalizer.addProperty("handle_chinese_chars", settings.flag("tokenize_chinese_chars", true));
-        boolean lower = settings.flag("do_lower_case", true);
-        normalizer.addProperty("lowercase", lower);
-        normalizer.addProperty("strip_accents", settings.flag("strip_accents", lower));
+    private String className() {
+        if (!folder.has(ModelFolder.TOKENIZER_CONFIG)) return "TokenizersBackend";
+        String usual =
+                switch (folder.architecture()) {
+                    case GPT2 -> "GPT2Tokenizer";
+                    case BERT, DISTILBERT -> "BertTokenizer";
+                    default -> "TokenizersBackend";
+                };
+        String type = settings.text("tokenizer_class", folder.config().text("tokenizer_class", usual))
+                .replaceFirst("Fast$", "");
+        boolean misnamed = type.equals("LlamaTokenizer")
+                && Stream.of("pre_tokenizer", "decoder", "post_processor")
+                        .anyMatch(step -> file.object(step).json().toString().contains("\"ByteLevel\""));
+        return misnamed ? "TokenizersBackend" : type;
+    }
+
+    /** Early files do not name the type of their vocabulary. */
+    private String modelType() {
+        Json model = file.object("model");
+        return model.text(
+                "type", model.has("merges") ? "BPE" : model.get("vocab").isList() ? "Unigram" : "WordPiece");
+    }
+
+    /** Replaces the steps of tokenizer.json by those of a class. */
+    private void rebuild(String type) {
+        Json classes = Json.parse("Bug:", CLASSES, KnownKeys.resource(CLASSES).getBytes(UTF_8));
+        Json kind = classes.get(classes.keys().stream()
+                .filter(type::matches)
+                .findFirst()
+                .orElseThrow(() -> settings.refused(
+                        "a tokenizer_class whose steps are known, or TokenizersBackend for those of tokenizer.json,",
+                        type)));
+        if (!kind.text("type", "").equals(modelType()))
+            throw file.refused("a " + kind.text("type", "") + " model for " + type, modelType());
+        kind.get("defaults").json().asMap().forEach(settings.json().asMap()::putIfAbsent);
+        kind = filled(kind, type);
         Json before = file.object("normalizer");
         if (!before.has("strip_accents") && before.has("lowercase")) // which it then follows
         before.json().addProperty("strip_accents", before.flag("lowercase", true));
-        set(file.json(), "normalizer", normalizer);
+        kind.get("steps").json().asMap().forEach((step, value) -> set(file.json(), step, value));
+        kind.get("model")
+                .json()
+                .asMap()
+                .forEach((key, value) -> set(file.object("model").json(), key, value));
+        file.json().add("decoder", kind.get("decoder").json());
+        if (kind.has("marks")) requireMarks(kind.get("marks").list());
     }
 
-    /** BERT's marks have to be those of tokenizer.json. */
-    private void requireMarks() {
+    /** A class with this model's settings instead of the words that begin with $. */
+    private Json filled(Json kind, String type) {
+        boolean lower = settings.flag("do_lower_case", true),
+                space = settings.flag("add_prefix_space", type.equals("LlamaTokenizer"));
+        boolean once = type.equals("LlamaTokenizer") && !settings.flag("legacy", false); // and not after special tokens
+        String precompiled = file.object("normalizer").steps("normalizers").stream()
+                .filter(step -> step.text("type", "").equals("Precompiled"))
+                .map(step -> step.json().toString())
+                .findFirst()
+                .orElse("null");
+        String text = kind.json()
+                .toString()
+                .replace("\"$lowercase\"", String.valueOf(lower))
+                .replace("\"$accents\"", String.valueOf(settings.flag("strip_accents", lower)))
+                .replace("\"$chinese\"", String.valueOf(settings.flag("tokenize_chinese_chars", true)))
+                .replace("\"$space\"", String.valueOf(space))
+                .replace("\"$spaces\"", space ? "1" : "0")
+                .replace("$scheme", !space ? "never" : once ? "first" : "always")
+                .replace("\"$precompiled\"", precompiled);
+        return Json.parse("Bug:", CLASSES, text.getBytes(UTF_8));
+    }
+
+    /** The tokens that these two keys name have to be the marks around a text in tokenizer.json. */
+    private void requireMarks(List<Json> keys) {
         Json processor = file.object("post_processor");
         List<String> marks = processor.objects("single").stream()
                 .filter(piece -> piece.has("SpecialToken"))
                 .map(piece -> piece.object("SpecialToken").text("id", ""))
                 .toList();
-        if (processor.json().get("cls") instanceof JsonArray first
-                && processor.json().get("sep") instanceof JsonArray last
-                && !first.isEmpty()
-                && !last.isEmpty()) marks = List.of(content(first.get(0)), content(last.get(0)));
-        requireToken("cls_token", marks.size() == 2 ? marks.get(0) : "none");
-        requireToken("sep_token", marks.size() == 2 ? marks.get(1) : "none");
-        requireToken("unk_token", file.object("model").text("unk_token", "none"));
+        if (processor.has("cls"))
+            marks = Stream.of("cls", "sep")
+                    .flatMap(key -> processor.get(key).list().stream().limit(1))
+                    .map(Json::text)
+                    .toList();
+        for (int k = 0; k < 2; k++) requireToken(keys.get(k).text(), marks.size() == 2 ? marks.get(k) : "none");
+        if (modelType().equals("WordPiece"))
+            requireToken("unk_token", file.object("model").text("unk_token", "none"));
     }
 
     private void requireToken(String key, String used) {
-        if (!settings.has(key)) return;
-        String named = content(settings.json().get(key));
-        if (!named.equals(used)) throw settings.refused("the " + key + " of tokenizer.json, " + used + ",", named);
+        Json overruling = settings.has(NUMBERED) ? settings : folder.json(ModelFolder.SPECIAL_TOKENS);
+        Json named = (overruling.has(key) ? overruling : settings).get(key);
+        if (!content(named).equals(used))
+            throw named.refused("the " + key + " of tokenizer.json, " + used + ",", content(named));
     }
 
-    /** Whether a text begins with a space. It can be changed if splitting into bytes is the only step. */
-    private void prefix(boolean wanted) {
-        List<Json> steps = file.object("pre_tokenizer").steps("pretokenizers");
-        if (steps.size() == 1 && steps.get(0).text("type", "").equals("ByteLevel")) {
-            set(steps.get(0).json(), PREFIX, new JsonPrimitive(wanted));
-            return;
-        }
-        boolean adds = Stream.concat(file.object("normalizer").steps("normalizers").stream(), steps.stream())
-                .anyMatch(TokenizerSettings::addsSpace);
-        if (adds != wanted) throw settings.refused(adds + " as " + PREFIX + ", like tokenizer.json,", wanted);
-    }
-
-    private static boolean addsSpace(Json step) {
-        return switch (step.text("type", "")) {
-            case "Prepend" -> true;
-            case "ByteLevel", "Metaspace" ->
-                step.flag(PREFIX, true) && !step.text("prepend_scheme", "").equals("never");
-            default -> false;
-        };
-    }
-
-    /** Tokens that are never split. */
-    private void addTokens() {
-        Json numbered = settings.object("added_tokens_decoder");
+    /** Tokens that are never split. If the settings number them, only a generic class keeps others. */
+    private void addTokens(String type) {
+        Json numbered = settings.object(NUMBERED);
         for (String id : numbered.keys())
-            if (!id.matches("\\d{1,9}")) throw settings.refused("numbers in added_tokens_decoder", id);
-        numbered.keys().stream()
-                .sorted((one, other) -> Integer.parseInt(one) - Integer.parseInt(other))
-                .forEach(id -> {
-                    Json stated = numbered.object(id);
-                    JsonObject token = added(content(stated.json()));
-                    for (String flag : FLAGS)
-                        if (stated.has(flag)) set(token, flag, new JsonPrimitive(stated.flag(flag, false)));
-                });
-        List<JsonElement> special = new ArrayList<>();
-        for (String key : NAMED)
-            if (settings.has(key)) special.add(settings.json().get(key));
-        for (String key : List.of("additional_special_tokens", "extra_special_tokens")) {
-            if (settings.json().get(key) instanceof JsonArray list) special.addAll(list.asList());
-            else special.addAll(settings.object(key).json().asMap().values());
-        }
-        special.stream().map(this::content).filter(text -> !text.isEmpty()).forEach(this::added);
+            if (!id.matches("\\d{1,9}")) throw settings.refused("numbers in " + NUMBERED, id);
+        List<Json> stated = numbered.keys().stream()
+                .sorted(Comparator.comparing(Integer::valueOf))
+                .map(numbered::object)
+                .toList();
+        List<Json> special = special(settings);
+        List<String> kept = Stream.concat(stated.stream(), special.stream())
+                .map(TokenizerSettings::content)
+                .toList();
+        if (!GENERIC.contains(type) && settings.has(NUMBERED))
+            for (Json token : file.objects("added_tokens"))
+                if (!kept.contains(content(token))) changed |= added().remove(token.json());
+        for (Json token : stated) add(token, token.flag("special", false));
+        for (Json token : special)
+            if (type.equals("Qwen2Tokenizer"))
+                add(token.isObject() ? token.get("content") : token, true); // without its flags
+            else if (find(content(token)) == null) add(token, true);
     }
 
-    /** The entry of a token, which is added as a special one if there is none. The library finds its number. */
-    private JsonObject added(String content) {
+    /** The special tokens that a file names, in the order in which they get their numbers. */
+    private static List<Json> special(Json settings) {
+        List<Json> all = new ArrayList<>();
+        Stream.concat(NAMED.stream(), settings.keys().stream())
+                .filter(key -> key.matches("(?!add_[be]os_)\\w+_token") && settings.has(key))
+                .forEach(key -> all.add(settings.get(key)));
+        for (String key :
+                List.of("model_specific_special_tokens", "extra_special_tokens", "additional_special_tokens")) {
+            Json more = settings.get(key);
+            all.addAll(
+                    more.isList()
+                            ? more.list()
+                            : settings.object(key).keys().stream()
+                                    .map(more::get)
+                                    .toList());
+            if (more.isList() && !more.list().isEmpty()) break; // the last key is an earlier name of the second
+        }
+        return all.stream().filter(token -> !content(token).isEmpty()).toList();
+    }
+
+    /** Two files of earlier versions count if the settings number no tokens. The model's checksum does not cover them. */
+    private void requireNoOthers() {
+        Json numbers = folder.json(ModelFolder.ADDED_TOKENS);
+        for (String token : numbers.keys())
+            if (find(token) == null) throw numbers.refused("only the added tokens of tokenizer.json", token);
+        for (Json token : special(folder.json(ModelFolder.SPECIAL_TOKENS)))
+            if (find(content(token)) == null)
+                throw token.refused("only the added tokens of tokenizer.json", content(token));
+    }
+
+    private JsonArray added() {
+        return file.json().getAsJsonArray("added_tokens");
+    }
+
+    /** The entry of an added token; null if there is none. */
+    private JsonObject find(String content) {
         for (Json token : file.objects("added_tokens"))
             if (token.text("content", "").equals(content)) return token.json();
-        JsonObject token = new JsonObject();
-        token.addProperty("id", 0);
-        token.addProperty("content", content);
-        for (String flag : FLAGS) token.addProperty(flag, flag.equals("special"));
-        if (!file.has("added_tokens")) file.json().add("added_tokens", new JsonArray());
-        file.json().getAsJsonArray("added_tokens").add(token);
-        changed = true;
-        return token;
+        return null;
+    }
+
+    /** Adds a token, or replaces its flags. The library finds its number. */
+    private void add(Json stated, boolean special) {
+        JsonObject token = find(content(stated));
+        if (token == null) {
+            token = new JsonObject();
+            token.addProperty("id", 0);
+            token.addProperty("content", content(stated));
+            added().add(token);
+        }
+        for (String flag : FLAGS) {
+            boolean usual = flag.equals(special ? "special" : "normalized");
+            set(token, flag, new JsonPrimitive(stated.isObject() ? stated.flag(flag, usual) : usual));
+        }
     }
 
     /** A token is written as its text, or as an object with that text. */
-    private String content(JsonElement token) {
-        JsonElement text = token instanceof JsonObject object ? object.get("content") : token;
-        if (text instanceof JsonPrimitive plain && plain.isString()) return plain.getAsString();
-        throw settings.refused("a text for each special token", "something else");
+    private static String content(Json token) {
+        return (token.isObject() ? token.get("content") : token).string();
     }
 
     private void set(JsonObject object, String key, JsonElement value) {

@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 
 /**
- * Brings one revision of a model into the cache. If the hub cannot be asked, the cache alone is used.
+ * Brings one revision of a model into the cache. If the hub cannot be asked or has lost the model, the cache alone is used.
  *
  * <p>A model need not have every optional file, so the status 404 can be normal. If the hub's headers or its list of
  * files confirm that there is no such file, the cache remembers that. What another program has remembered in this way
@@ -108,7 +108,8 @@ public final class Hub {
         }
         ModelFolder snapshot = cache.snapshot(commit);
         fetch(commit, ModelFolder.CONFIG);
-        snapshot.architecture(); // refuses other models before their weights are downloaded
+        snapshot.config(); // refuses other models before their weights are downloaded
+        if (!cache.knowsAll(commit)) for (String file : ModelFolder.CHECKED) fetch(commit, file);
         for (String file : ModelFolder.OPTIONAL) fetch(commit, file);
         fetch(commit, ModelFolder.TENSORS);
         if (!snapshot.has(ModelFolder.TENSORS)) fetch(commit, ModelFolder.INDEX);
@@ -121,6 +122,10 @@ public final class Hub {
     private String commit() throws IOException {
         HttpResponse<Void> answer = head(revision, ModelFolder.CONFIG);
         if (isDoubtful(answer)) answer = again(revision, ModelFolder.CONFIG, 1);
+        boolean hasModel =
+                answer.headers().firstValue("X-Error-Code").orElse("").matches("(Revision|Entry)NotFound");
+        if (answer.statusCode() == NOT_FOUND && !hasModel && cached().isPresent())
+            throw new IOException("HTTP status 404 from " + settings.endpoint());
         if (answer.statusCode() == NOT_FOUND)
             throw new IllegalArgumentException(
                     "PretrainedModel.of(name, revision) needs a model with a config.json, got none for " + name + " at "
