@@ -23,6 +23,8 @@ final class DefaultPartition {
     }
 
     private static boolean namesClients(Source source) {
+        if (source instanceof TextSource texts && texts.texts().classes().size() == 1) // which are no data set yet
+        return !texts.texts().clients().isEmpty();
         Dataset data = source.load();
         return data != null && !data.clients().isEmpty();
     }

@@ -236,7 +236,12 @@ class LoraTest {
 
     @Test
     void textsOfOneClassAreEnoughForALanguageModel() throws IOException {
-        Experiment book = atPeftsAdapters("tied").data(new OneClass());
+        Experiment plain = Experiment.complete(2).data(new OneClass());
+        assertRefused("book needs at least 2 classes", () -> plain.run(0));
+        try (Run run = plain.model("transformer(8, 1, 2, 16)").run(0)) {
+            assertEquals(Math.log(256), run.value("loss"), 0.5);
+        }
+        Experiment book = plain.model(tiny("tied")).startFrom(FIXTURES.resolve("tied-adapters.safetensors"));
         for (Experiment experiment : List.of(book, book.dirichlet(1)))
             try (Run run = experiment.run(0)) {
                 assertEquals(reference("tied").get("loss").getAsDouble(), run.value("loss"), 1e-5);

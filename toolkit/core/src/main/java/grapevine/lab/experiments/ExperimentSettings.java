@@ -15,6 +15,7 @@ import grapevine.core.Metric;
 import grapevine.data.Dataset;
 import grapevine.data.Poisoning;
 import grapevine.data.Source;
+import grapevine.data.TextSource;
 import grapevine.lab.cards.ExperimentCard;
 import grapevine.lab.cards.LoadedData;
 import grapevine.lab.code.Identified;
@@ -96,8 +97,10 @@ public record ExperimentSettings(
                                 + "; leave out one of the two");
     }
 
-    /** With data that it loads at once. */
+    /** With data that it loads at once. Texts of one class become a data set only for a language model. */
     public ExperimentSettings data(Source source) {
+        if (source instanceof TextSource texts && texts.texts().classes().size() == 1)
+            return choose(FromData::data).to(source);
         Dataset dataset = source.load();
         require(dataset != null, "data(source) needs a source that loads a data set, got null");
         return with(ExperimentSettings::loaded)
