@@ -315,6 +315,7 @@ def tokenizer_cases(all_bases: dict[str, Files]) -> Iterator[Case]:
     yield case("llama", {SPECIAL: {"pad_token": "<img>"}, SETTINGS: {"added_tokens_decoder": {}}})
     yield case("llama", {SPECIAL: {"additional_special_tokens": ["<img>"]}}, SPECIAL)
     yield case("bert", {SPECIAL: {"cls_token": "[MASK]"}}, SPECIAL)
+    yield case("bert", {SPECIAL: {"do_lower_case": False}}, "do_lower_case")
     yield case("llama", {"added_tokens.json": {"<img>": 30}}, "added_tokens.json")
     yield case("bert", {SETTINGS: {"tokenizer_class": "BertJapaneseTokenizer"}}, "BertJapaneseTokenizer")
     yield case("bert", {SETTINGS: {"tokenizer_class": "GPT2Tokenizer"}}, "BPE")

@@ -122,8 +122,8 @@ public record PretrainedModel(String name, String commit, Path folder, String sh
         require(
                 !files.has(ModelFolder.ADAPTERS),
                 files.name() + " needs a folder without " + ModelFolder.ADAPTERS
-                        + ", got one whose adapters transformers would"
-                        + " add; move them to a folder of their own, and call startFrom(file) to use them");
+                        + ", got one; transformers would add its adapters, so move them to a folder of their own,"
+                        + " and call startFrom(file) to use them");
         return files.sha256();
     }
 

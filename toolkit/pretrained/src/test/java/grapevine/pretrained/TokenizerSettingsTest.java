@@ -84,6 +84,14 @@ class TokenizerSettingsTest {
     }
 
     @Test
+    void theEarlierNameOfTheLengthChangesTheChecksumOnlyIfItShortensTexts() throws IOException {
+        for (int length : new int[] {4, 100_000}) {
+            String checksum = with("{'max_len': " + length + "}").sha256();
+            assertEquals(length > 4, checksum.equals(new ModelFolder("model", model).filesSha256()));
+        }
+    }
+
+    @Test
     void aTokenizerOfBytesAddsTheSpaceThatItsSettingsAskFor() throws IOException {
         PathUtils.copyDirectory(
                 Path.of("src/test/resources/language/tied"), model, StandardCopyOption.REPLACE_EXISTING);

@@ -78,6 +78,8 @@ class JobCommandsTest {
         assertTrue(
                 text.contains(" 'HF_HUB_CACHE=" + Path.of("/shared/my models").toAbsolutePath() + "' "), text);
         assertTrue(text.contains("GRAPEVINE_FEATURES=" + Path.of("features").toAbsolutePath()), text);
+        System.setProperty("HF_HUB_CACHE", "$SCRATCH/models");
+        assertTrue(instructions(1).contains("HF_HUB_CACHE=$SCRATCH/models"), instructions(1));
     }
 
     @Test

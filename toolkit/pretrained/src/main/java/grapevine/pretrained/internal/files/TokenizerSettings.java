@@ -57,7 +57,8 @@ final class TokenizerSettings {
         if (!file.has("added_tokens")) file.json().add("added_tokens", new JsonArray());
         addTokens(type);
         if (!settings.has(NUMBERED)) requireNoOthers();
-        return changed;
+        int positions = folder.config().size("max_position_embeddings", 0);
+        return changed || (!settings.has("model_max_length") && settings.number("max_len", positions) < positions);
     }
 
     private String className() {
@@ -202,7 +203,7 @@ final class TokenizerSettings {
         Json numbers = folder.json(ModelFolder.ADDED_TOKENS);
         for (String token : numbers.keys())
             if (find(token) == null) throw numbers.refused("only the added tokens of tokenizer.json", token);
-        for (Json token : special(folder.json(ModelFolder.SPECIAL_TOKENS)))
+        for (Json token : special(folder.json(ModelFolder.SPECIAL_TOKENS).known(ModelFolder.SPECIAL_TOKENS)))
             if (find(content(token)) == null)
                 throw token.refused("only the added tokens of tokenizer.json", content(token));
     }
