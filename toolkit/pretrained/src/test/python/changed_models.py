@@ -336,7 +336,8 @@ def saved_cases(all_bases: dict[str, Files]) -> Iterator[Case]:
             AutoTokenizer.from_pretrained(folder).save_pretrained(folder)
             build(all_bases[base][CONFIG]).save_pretrained(folder)
             AutoConfig.from_pretrained(folder).to_json_file(Path(folder, CONFIG), use_diff=False)
-            saved = {file.name: json.loads(file.read_text()) for file in sorted(Path(folder).glob("*.json"))}
+            files = sorted(Path(folder).glob("*.json"))
+            saved = {file.name: json.loads(file.read_text().replace(folder, "model")) for file in files}
         yield Case(base, saved, quick=True)
 
 
