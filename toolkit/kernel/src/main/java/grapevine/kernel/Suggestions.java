@@ -149,7 +149,7 @@ final class Suggestions {
         if (pythonHint.isEmpty()
                 && message.startsWith("'.' expected")
                 && piece.source().startsWith("import"))
-            return List.of("Java imports types, for example: import java.util.List;");
+            return List.of("Java imports a type together with the name of its package");
         if (piece.source().startsWith("/vars")) return List.of("%whos lists the variables");
         Matcher both = AMBIGUOUS.matcher(message);
         if (both.find())
@@ -157,7 +157,8 @@ final class Suggestions {
         Matcher symbol = SYMBOL.matcher(message);
         if (!symbol.find()) return pythonHint.map(List::of).orElseGet(() -> advice.apiHints(problem));
         String name = symbol.group(2);
-        Optional<List<String>> keyword = KeywordArguments.explain(analysis, piece.source(), problem.start(), name);
+        Optional<List<String>> keyword =
+                KeywordArguments.explain(analysis, piece.source(), problem.start(), name, pythonHint);
         if (keyword.isPresent()) return keyword.get();
         boolean ofCells = isBare(piece, problem, name);
         if (pythonHint.isPresent())
@@ -179,10 +180,15 @@ final class Suggestions {
         List<String> meant = ofCells && isCapital(name) && !value ? typesNamed(name) : List.of();
         if (!meant.isEmpty()) return meant;
         Set<String> names = new HashSet<>(names(piece, problem, symbol.group(1), name));
-        if (variable) names.addAll(advice.variables(problem, true));
+        List<String> around = variable ? advice.variables(problem, true) : List.of();
+        names.addAll(around);
+        String missing = around.isEmpty()
+                ? " is not there yet: run the cell that makes it first"
+                : " is not declared here or in a cell that has run; the variables here are "
+                        + String.join(", ", around);
         return Spelling.nearest(name, names, 3)
                 .map(nearest -> List.of("did you mean " + nearest + "?"))
-                .orElse(ofCells ? List.of(name + " is not there yet: run the cell that makes it first") : List.of());
+                .orElse(ofCells ? List.of(name + missing) : List.of());
     }
 
     /** For a type that is called like a method. */

@@ -35,8 +35,14 @@ class CorrectionsTest {
                     Tensor add(double a) { return new Tensor(value + a); }
                     Tensor sub(Tensor other) { return add(-other.value); }
                     Tensor mul(double a) { return new Tensor(value * a); }
+                    Tensor mul(Tensor other) { return mul(other.value); }
+                    Tensor matMul(Tensor other) { return mul(other); }
                     Tensor neg() { return mul(-1); }
+                    Tensor gte(double a) { return this; }
+                    Tensor sum(int[] axes, boolean keep) { return this; }
+                    static Tensor of(double value) { return new Tensor(value); }
                 }
+                record Pair(Tensor models, Tensor M) {}
                 Tensor A = new Tensor(5), B = new Tensor(2);
                 double[] x = {1, 2, 3}; List<Integer> fixed = List.of(1, 2, 3); int i = 0;""",
                 RECORD);
@@ -54,7 +60,8 @@ class CorrectionsTest {
             X.mul(rate)            | X.mul(rat)         | 5 | rat         | did you mean rate?
             new State(X.mul(rate)) | State(X.mul(rate)) | 5 | State       | a constructor needs new: new State(X.mul(rate))
             new State(X.mul(rate)) | State(X, X)        | 5 | State       | a constructor needs new: new State(...)
-            new State(X.mul(rate)) | X.mul(rate)        | 5 | X.mul(rate) | the method has to return a record: return new State(X.mul(rate));
+            new State(X.mul(rate)) | X.mul(rate)        | 5 | X.mul(rate) | the method has to return a new State: return new State(X.mul(rate));
+            X.mul(rate)            | X.mul(eta)         | 5 | eta         | eta is not declared here or in a cell that has run; the variables here are rate, state, X
             state.models()         | state              | 4 | state;      | one of its components fits here: state.models()
             public State step      | State step         | 3 | State step  | this method has to be public: public State step(State state)
             """)
@@ -107,6 +114,36 @@ class CorrectionsTest {
             assertFalse(failure(code).getLast().contains("import"), code);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            A -= 0.1 * B                           | objects have methods instead of operators: A = A.sub(B.mul(0.1))
+            A *= 1 + 2                             | objects have methods instead of operators: A = A.mul(1 + 2)
+            A * B                                  | an NDArray has matMul for the matrix product, and mul for that entry by entry: A.mul(B)
+            """)
+    void theWholeOfAMistakeIsCorrected(String wrong, String advice) {
+        assertEquals(1, failure(wrong).stream().filter(advice::equals).count(), String.join("\n", failure(wrong)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            double d = A - B;               | objects have methods instead of operators
+            A ** 2                          | Java has no operator for powers; numbers have Math.pow, and an NDArray has pow
+            A ^ 2                           | Java has no operator for powers; numbers have Math.pow, and an NDArray has pow
+            if (A > 0) {}                   | an NDArray is compared entry by entry, with gt, gte, lt and lte
+            A.sum(axis=1, keepdims=true)    | Java has no keyword arguments; pass the values by position
+            Pair f() { return A; }          | the method has to return a new Pair, with the components models, M
+            Arrays.asList(1, 2).add(3)      | this list has a fixed size; change a copy: new ArrayList<>(...)
+            """)
+    void aRuleStandsAloneWhereNoCorrectionCompiles(String wrong, String rule) {
+        assertTrue(failure(wrong).contains(rule), String.join("\n", failure(wrong)));
+    }
+
     /** The advice ends with an expression that has the value which Python would give. */
     @ParameterizedTest
     @CsvSource(
@@ -116,6 +153,9 @@ class CorrectionsTest {
             A - 0.5 * B       | Tensor[value=4.0]
             (A - B) * (1 + 2) | Tensor[value=9.0]
             1 - A             | Tensor[value=-4.0]
+            -A - B            | Tensor[value=-7.0]
+            -(A - B) * 2      | Tensor[value=-6.0]
+            new Tensor.of(3)  | Tensor[value=3.0]
             fixed.size        | 3
             x[-1]             | 3.0
             x[i - 2]          | 2.0

@@ -8,7 +8,6 @@ import grapevine.kernel.internal.advice.Habit;
 import grapevine.kernel.internal.jshell.Failure;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -77,8 +76,9 @@ class PythonHabitsTest {
             new Table().to_csv("a.csv")     => TO_CSV
             new Table().csv("a.csv")        => TO_CSV
             X.shape                         => GETTER
-            Math.sqrt(X)                    => OPERATOR
-            X @ X                           => OPERATOR
+            Math.sqrt(X)                    => NUMBERS_ONLY
+            double d = new NDArray();       => SCALAR
+            X @ X                           => PRODUCT
             AbstractMap.SimpleEntry(1, 2)   => NEW
             def f(v):~    return v * v      => METHOD
             f = lambda v: 2 * v             => LAMBDA
@@ -151,6 +151,7 @@ class PythonHabitsTest {
                     Tensor neg() { return this; }
                     int[] getShape() { return new int[] {2, 3}; }
                 }
+                class NDArray {}
                 class Table { void write() {} void columns() {} }
                 Tensor X = new Tensor();
                 double x = 2, lambda = 1; int n = 3; boolean ok = true; String name = "a";
@@ -171,7 +172,7 @@ class PythonHabitsTest {
         assertNotEquals("", failure);
         return failure.lines()
                 .flatMap(line -> Stream.of(Habit.values())
-                        .filter(habit -> line.equals(habit.explanation()) || line.startsWith(habit.rule() + ":")))
+                        .filter(habit -> line.equals(habit.rule()) || line.startsWith(habit.rule() + ":")))
                 .toList();
     }
 
@@ -198,22 +199,6 @@ class PythonHabitsTest {
     }
 
     @Test
-    void everyExampleCompiles() {
-        String members = Stream.of(Habit.values())
-                .filter(habit -> habit.explanation().contains("for example: ") && habit != Habit.IMPORT)
-                .map(habit -> {
-                    String example =
-                            habit.explanation().split("for example: ", 2)[1].replace("...", "");
-                    if (habit == Habit.METHOD) return example;
-                    return example.matches(".*;.*|(for|if) .*")
-                            ? "{" + example + "\n}"
-                            : "{ Object value = " + example + "; }";
-                })
-                .collect(Collectors.joining("\n"));
-        assertEquals("", failure("if (false) new Object() {" + members + "};"));
-    }
-
-    @Test
     void theErrorsThatFollowFromPythonsSyntaxAreLeftOut() {
         assertEquals(
                 """
@@ -221,7 +206,7 @@ class PythonHabitsTest {
                     name.concat('loss')
                                 ^
                 unclosed character literal
-                strings take double quotes, for example: "loss\"""",
+                strings take double quotes""",
                 failure("name.concat('loss')"));
     }
 
@@ -244,8 +229,8 @@ class PythonHabitsTest {
 
     @Test
     void anAssignmentMayAlsoBeAMisspelling() {
-        assertTrue(failure("nmae = \"b\"").endsWith(Habit.VAR.explanation() + "\nor did you mean name?"));
-        assertTrue(failure("name2 = \"b\"").endsWith(Habit.VAR.explanation()));
+        assertTrue(failure("nmae = \"b\"").endsWith(Habit.VAR.rule() + "\nor did you mean name?"));
+        assertTrue(failure("name2 = \"b\"").endsWith(Habit.VAR.rule()));
     }
 
     @Test

@@ -48,16 +48,16 @@ class SuggestionsTest {
                                 ^
                 cannot find symbol
                   symbol:   variable n
-                Java has no keyword arguments; pass the values by position: repeat(3)
+                Java has no keyword arguments; pass the values by position: text.repeat(3)
                 the parameters are repeat(int count)""",
                 failure("text.repeat(n=3).length()"));
     }
 
     @Test
-    void keywordsThatNameTheParametersArePutInTheirOrderAndExplainedOnce() {
+    void severalKeywordsAreExplainedOnceAndNotPutInAGuessedOrder() {
         evaluator.run("cell", "record Span(String from, int to) {}", v -> {});
         assertEquals(
-                List.of("Java has no keyword arguments; pass the values by position: Span(\"a=(,\", Math.max(1, 2))"),
+                List.of("Java has no keyword arguments; pass the values by position"),
                 failure("new Span(to = Math.max(1, 2), from = \"a=(,\")")
                         .lines()
                         .filter(line -> line.contains("keyword") || line.contains("not there yet"))

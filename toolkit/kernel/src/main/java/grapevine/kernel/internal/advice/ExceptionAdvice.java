@@ -1,6 +1,7 @@
 package grapevine.kernel.internal.advice;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.stream.Stream;
@@ -12,6 +13,9 @@ public final class ExceptionAdvice {
     private static final String DIFFERENCE = "([^()\\[\\]]*-[^()\\[\\]]+)";
     private static final String ENTRY = VARIABLE + "(?:\\[|\\.get\\()" + DIFFERENCE + "[\\])]";
     private static final String CHANGE = VARIABLE + "\\.(?:add|remove|set|put|clear|sort|replace)\\w*\\(";
+    private static final Map<String, String> REFUSALS = Map.of(
+            "java.util.ImmutableCollections", "the results of List.of, Map.of and toList() cannot be changed",
+            "java.util.AbstractList", "this list has a fixed size");
 
     private ExceptionAdvice() {}
 
@@ -22,13 +26,13 @@ public final class ExceptionAdvice {
             return only(text.find(ENTRY))
                     .map(entry -> Corrections.advice(NEGATIVE + "; count from the end", wrappedAround(entry)))
                     .or(() -> Optional.of(NEGATIVE + "; Math.floorMod(i, n) turns -1 into n - 1"));
-        boolean fixed = Stream.of(thrown.getStackTrace()).limit(1).anyMatch(frame -> frame.getClassName()
-                .equals("java.util.ImmutableCollections"));
-        if (!(thrown instanceof UnsupportedOperationException) || !fixed) return Optional.empty();
+        if (!(thrown instanceof UnsupportedOperationException)) return Optional.empty();
         String name = only(text.find(CHANGE)).map(change -> change.group(1)).orElse("...");
         String copy = (text.has("\\.put\\w*\\(") ? "new HashMap<>(" : "new ArrayList<>(") + name + ")";
-        return Optional.of(Corrections.advice(
-                "the results of List.of, Map.of and toList() cannot be changed; change a copy", copy));
+        return Stream.of(thrown.getStackTrace())
+                .findFirst()
+                .map(frame -> REFUSALS.get(frame.getClassName()))
+                .map(reason -> Corrections.advice(reason + "; change a copy", copy));
     }
 
     private static String wrappedAround(MatchResult entry) {

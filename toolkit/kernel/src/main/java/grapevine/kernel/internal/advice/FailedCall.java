@@ -82,7 +82,7 @@ public record FailedCall(
         return tree instanceof NewClassTree call ? call.getIdentifier() : tree;
     }
 
-    private static List<? extends Tree> argumentsOf(Tree tree) {
+    static List<? extends Tree> argumentsOf(Tree tree) {
         if (tree instanceof MethodInvocationTree call) return call.getArguments();
         return tree instanceof NewClassTree call ? call.getArguments() : List.of();
     }

@@ -1,72 +1,70 @@
 package grapevine.kernel.internal.advice;
 
-/** A Python habit: what Java does instead, and an example. */
+/** A Python habit, and what Java does instead. A rule has no example, which could be wrong for the types at hand. */
 public enum Habit {
-    VAR("a new variable needs var", "var x = 0.5;"),
-    NEW("a constructor needs new", "new Random(1)"),
-    SEMICOLON("a statement ends with a semicolon", "int n = 1;"),
-    BOOLEAN("Java writes true and false", "boolean done = false;"),
-    NULL("Java's None is null", "String name = null;"),
-    LENGTH("arrays have length, lists size(), strings length()", "array.length"),
-    RANGE("Java has IntStream.range, and loops that count", "for (int i = 0; i < 5; i++) { ... }"),
-    PRINT("Java prints with System.out.println", "System.out.println(\"x is \" + x);"),
-    MATH("this function is in Math", "Math.sqrt(x)"),
-    REDUCTION("Java does this with a stream", "Arrays.stream(array).sum()"),
-    ROUND("Java rounds to digits when it formats", "\"%.2f\".formatted(x)"),
-    TYPE("an object knows its class", "list.getClass()"),
-    BUILT_IN("Java lacks this function of Python, unless a cell declares it", ""),
-    HELP("Shift+Tab explains the name at the cursor, and Tab after a dot lists the methods", ""),
-    DELETE("Java has no del, but null frees a value", "name = null;"),
-    TUPLE("Java assigns one variable at a time", "int a = 1, b = 2;"),
-    EMPTY_MAP("a dict that grows is a HashMap", "var map = new HashMap<String, Double>();"),
-    TO_STRING("Java's str is String.valueOf", "String.valueOf(x)"),
-    CAST("Java casts numbers and parses strings", "(int) x + Integer.parseInt(\"12\")"),
-    APPEND("an ArrayList grows with add", "list.add(0.5)"),
-    TO_CSV("a table goes into a file with write().csv(\"table.csv\")", ""),
-    QUOTES("strings take double quotes", "\"loss\""),
-    EQUALS("strings take double quotes and are compared with equals", "name.equals(\"loss\")"),
-    FORMAT("Java has no f-strings", "\"x is %.2f\".formatted(x)"),
-    COMMENT("a comment begins with //", "int n = 8; // a comment"),
-    LIST("Java has no list literals, but arrays such as new double[] {1, 2}, and List.of", "List.of(1, 2)"),
-    EMPTY_LIST("a list that grows is an ArrayList", "var list = new ArrayList<Double>();"),
-    MAP("Java's dict is a Map", "Map.of(\"a\", 1, \"b\", 2)"),
-    COMPREHENSION("Java has streams instead of comprehensions", "list.stream().map(v -> v * v).toList()"),
-    SLICE("Java has no slices, but matrix[0] for a row, Arrays.copyOfRange and subList", "list.subList(1, 3)"),
-    INDICES("[ ] takes one index", "matrix[0][1]"),
-    INDEX("only Java's own arrays take [ ]", "list.get(0)"),
-    POWER("Java has no operator for powers", "Math.pow(x, 2)"),
-    LOGIC("Java writes and, or, not as &&, ||, !", "x > 0 && !list.isEmpty()"),
-    CONTAINS("instead of in, lists and strings have contains, and maps containsKey", "list.contains(x)"),
-    CONDITIONAL("Java's conditional begins with the condition", "x > 0 ? x : 0"),
-    FOR("a loop takes brackets and braces", "for (var value : list) { ... }"),
-    CONDITION("a condition takes brackets, and its block braces", "if (x > 0) { ... } else if (x < 0) { ... }"),
-    METHOD("a method declares its types", "double square(double x) { return x * x; }"),
-    LAMBDA("a lambda has an arrow", "DoubleUnaryOperator twice = v -> 2 * v;"),
-    CALL("a method is called with brackets", "list.size()"),
-    GETTER("the method for this begins with get", "X.getShape()"),
-    OPERATOR("objects have methods instead of operators, such as add, sub, mul, div and matMul", "X.sub(X.mul(0.1))"),
-    ARRAY_ARITHMETIC("arrays have no operators", "for (int i = 0; i < array.length; i++) array[i] *= 2;"),
-    IMPORT("Java imports its own types, not Python's modules", "import java.util.List;"),
-    NUMPY("Java has no NumPy, but arrays and Math", "new double[] {0, Math.sqrt(2)}"),
-    MODULE("Python's modules do not exist in Java; Tab after a value and a dot lists what it can do", ""),
-    PIP("Java's libraries come from Maven; write %maven GROUP:ARTIFACT:VERSION", ""),
-    SHELL("cells have no shell; use a terminal or Java", "Files.list(Path.of(\".\")).toList()");
+    VAR("a new variable needs var or a type before its name"),
+    NEW("a constructor needs new"),
+    SEMICOLON("a statement ends with a semicolon"),
+    BOOLEAN("Java writes true and false"),
+    NULL("Java's None is null"),
+    LENGTH("arrays have length, lists and NDArrays size(), strings length()"),
+    RANGE("Java has IntStream.range, and loops that count, with for (start; condition; step)"),
+    PRINT("Java prints one value with System.out.println, and joins texts with +"),
+    MATH("for numbers, this function is in Math"),
+    NUMBERS_ONLY("Math takes only numbers; Tab after an object and a dot lists its own methods"),
+    SCALAR("an NDArray is no number; getDouble() or getFloat() reads one, depending on its data type"),
+    REDUCTION("Java does this with a stream, from Arrays.stream or a list's stream()"),
+    ROUND("Java rounds to digits when it formats, with String.format"),
+    TYPE("an object tells its class with getClass()"),
+    BUILT_IN("Java lacks this function of Python, unless a cell declares it"),
+    HELP("Shift+Tab explains the name at the cursor, and Tab after a dot lists the methods"),
+    DELETE("Java has no del, but assigning null frees a value"),
+    TUPLE("Java assigns one variable at a time"),
+    EMPTY_MAP("a dict that grows is a HashMap"),
+    TO_STRING("Java's str is String.valueOf"),
+    CAST("Java casts a number with (int) before it, and reads a string with Integer.parseInt"),
+    APPEND("an ArrayList grows with add"),
+    TO_CSV("a table goes into a file with write().csv(\"table.csv\")"),
+    QUOTES("strings take double quotes"),
+    EQUALS("strings take double quotes and are compared with equals"),
+    FORMAT("Java has no f-strings, but String.format"),
+    COMMENT("a comment begins with //"),
+    LIST("Java has no list literals, but List.of(...) and arrays, new double[] {...}"),
+    EMPTY_LIST("a list that grows is an ArrayList"),
+    MAP("Java's dict is a Map, and Map.of takes keys and values in turn"),
+    COMPREHENSION("Java has streams instead of comprehensions, with map, filter and toList"),
+    SLICE("Java has no slices; arrays have Arrays.copyOfRange, lists subList, and NDArrays get"),
+    INDICES("[ ] takes one index; an array of arrays takes [ ][ ], and an NDArray has get"),
+    INDEX("only Java's own arrays take [ ]; lists, maps and NDArrays have get, and strings charAt"),
+    POWER("Java has no operator for powers; numbers have Math.pow, and an NDArray has pow"),
+    LOGIC("Java writes and, or, not as &&, ||, !"),
+    CONTAINS("instead of in, lists and strings have contains, and maps containsKey"),
+    CONDITIONAL("Java's conditional is written condition ? value : otherwise"),
+    FOR("a loop takes brackets and braces, as for (var name : values) {...}"),
+    CONDITION("a condition takes brackets, and its block braces; elif is else if"),
+    METHOD("a method begins with the type of its result; parameters have types, and the body braces"),
+    LAMBDA("a lambda is written parameter -> result"),
+    KEYWORD("Java has no keyword arguments; pass the values by position"),
+    CALL("a method is called with brackets"),
+    GETTER("the method for this begins with get"),
+    OPERATOR("objects have methods instead of operators"),
+    PRODUCT("an NDArray has matMul for the matrix product, and mul for that entry by entry"),
+    COMPARISON("an NDArray is compared entry by entry, with gt, gte, lt and lte"),
+    ARRAY_ARITHMETIC("arrays have no operators; loop over their entries"),
+    IMPORT("Java imports its own types, not Python's modules"),
+    NUMPY("Java has no NumPy, but arrays, Math and NDArray"),
+    MODULE("Python's modules do not exist in Java; Tab after a value and a dot lists what it can do"),
+    PIP("Java's libraries come from Maven; write %maven GROUP:ARTIFACT:VERSION"),
+    SHELL("cells have no shell; use a terminal, or Java's classes Files and ProcessBuilder");
 
     private final String rule;
-    private final String example;
 
-    Habit(String rule, String example) {
+    Habit(String rule) {
         this.rule = rule;
-        this.example = example;
     }
 
     /** What Java does instead. */
     public String rule() {
         return rule;
-    }
-
-    /** The rule with its example. */
-    public String explanation() {
-        return example.isEmpty() ? rule : rule + ", for example: " + example;
     }
 }

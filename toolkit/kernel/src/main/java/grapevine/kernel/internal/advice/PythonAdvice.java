@@ -7,7 +7,7 @@ import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Answers an error with the corrected code, or with a fixed hint if it comes from a habit of Python. An instance serves one piece of code. */
+/** Answers an error with the corrected code, or with a rule if it comes from a habit of Python. An instance serves one piece of code. */
 public final class PythonAdvice {
     private static final Pattern WORD_AND_NAMES = Pattern.compile("(?:not|print|del) +\\p{javaJavaIdentifierStart}");
 
@@ -38,9 +38,9 @@ public final class PythonAdvice {
     /** The hint for the error with its caret at this offset. */
     public Optional<String> at(int caret) {
         return syntax.command()
-                .map(Habit::explanation)
+                .map(Habit::rule)
                 .or(() -> find(caret, (code, error) -> new Corrections(compiler, code).of(error)))
-                .or(() -> habit(caret).map(Habit::explanation));
+                .or(() -> habit(caret).map(Habit::rule));
     }
 
     private Optional<Habit> habit(int caret) {
@@ -62,13 +62,14 @@ public final class PythonAdvice {
     public List<String> variables(int offset, boolean inScope) {
         return parsed.stream()
                 .flatMap(code -> code.paths().stream()
-                        .filter(path -> code.start(path.getLeaf()) < offset
+                        .filter(path -> code.end(path.getLeaf()) <= offset
                                 && inScope
                                         == (offset
                                                 < code.end(path.getParentPath().getLeaf()))))
                 .flatMap(path -> path.getLeaf() instanceof VariableTree variable
                         ? Stream.of(variable.getName().toString())
                         : Stream.empty())
+                .distinct()
                 .toList();
     }
 

@@ -6,6 +6,7 @@ import com.sun.source.tree.ExpressionStatementTree;
 import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.TreePath;
 import java.util.Collection;
@@ -22,10 +23,11 @@ record PythonExpressions(Compilation code) {
     private static final String MODULES = "torch|nn|optim|tf|keras|jax|jnp|sklearn|scipy|fl|flwr|plt|sns|pd|nx";
 
     Optional<Habit> behind(Problem error) {
-        return code.underlined(error).map(path -> habit(error.key(), path));
+        return code.underlined(error).map(path -> habit(error, path));
     }
 
-    private Habit habit(String key, TreePath path) {
+    private Habit habit(Problem error, TreePath path) {
+        String key = error.key();
         Tree tree = path.getLeaf();
         if (key.contains("cant.resolve") || key.contains("report.access") || key.contains("not.def.public"))
             return ofName(path);
@@ -35,12 +37,15 @@ record PythonExpressions(Compilation code) {
         if (key.contains("array.req.but.found") && tree instanceof ArrayAccessTree access)
             return hasAny(code.type(access.getExpression()), "get", "charAt") ? Habit.INDEX : null;
         if (path.getParentPath().getLeaf() instanceof MethodInvocationTree call
-                && code.text(call).startsWith("Math.")) return hasArithmetic(code.type(tree)) ? Habit.OPERATOR : null;
+                && code.text(call).startsWith("Math."))
+            return hasArithmetic(code.type(tree)) ? Habit.NUMBERS_ONLY : null;
+        if (error.message().matches(".*NDArray cannot be converted to (double|float)")) return Habit.SCALAR;
         return tree.getKind() == Tree.Kind.CHAR_LITERAL ? Habit.QUOTES : null;
     }
 
     private Habit ofName(TreePath path) {
         Tree tree = path.getLeaf(), parent = path.getParentPath().getLeaf();
+        if (parent instanceof NewClassTree call && call.getIdentifier().equals(tree)) return null;
         boolean called = parent instanceof MethodInvocationTree call
                 && call.getMethodSelect().equals(tree);
         if (parent instanceof AssignmentTree assignment
@@ -121,8 +126,12 @@ record PythonExpressions(Compilation code) {
                 .toList();
         if (operands.stream().anyMatch(type -> type.getKind() == TypeKind.BOOLEAN)) return null;
         if (operands.stream().anyMatch(type -> type.getKind() == TypeKind.ARRAY)) return Habit.ARRAY_ARITHMETIC;
-        if (operands.stream().anyMatch(this::hasArithmetic)) return Habit.OPERATOR;
-        return operation.getKind() == Tree.Kind.XOR ? Habit.POWER : null;
+        return switch (operation.getKind()) {
+            case XOR -> Habit.POWER;
+            case GREATER_THAN, GREATER_THAN_EQUAL, LESS_THAN, LESS_THAN_EQUAL ->
+                operands.stream().anyMatch(type -> hasAny(type, "gte")) ? Habit.COMPARISON : null;
+            default -> operands.stream().anyMatch(this::hasArithmetic) ? Habit.OPERATOR : null;
+        };
     }
 
     private boolean hasArithmetic(TypeMirror type) {

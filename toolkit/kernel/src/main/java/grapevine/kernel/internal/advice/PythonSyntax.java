@@ -53,7 +53,7 @@ record PythonSyntax(SourceText text) {
             new Sign(Habit.NULL, AFTER_VALUE + "is(?: not)? (?:None|null)\\b"),
             new Sign(Habit.LOGIC, AFTER_VALUE + "(?:and|or)" + BEFORE_VALUE + "|(?<![\\w$.])not +[\\w(]"),
             new Sign(Habit.POWER, "[\\w)\\]] *\\*\\* *[-\\w(.]"),
-            new Sign(Habit.OPERATOR, "[\\w)\\]] @ [\\w(]"),
+            new Sign(Habit.PRODUCT, "[\\w)\\]] @ [\\w(]"),
             new Sign(Habit.CAST, "(?<![\\w.])(?<!new )(?:int|float)\\("),
             new Sign(
                     Habit.SEMICOLON,

@@ -61,7 +61,7 @@ public record Signature(String type, String member, List<String> parameters) {
     }
 
     /** The text without what stands in angle brackets. */
-    public static String withoutTypeArguments(String text) {
+    private static String withoutTypeArguments(String text) {
         StringBuilder outside = new StringBuilder();
         int depth = 0;
         for (char c : text.toCharArray()) {
