@@ -455,6 +455,22 @@ class GradeFolderTest(unittest.TestCase):
         self.assertNotIn("4711", str([answer, last, total]))
 
     @without_the_solutions_run
+    def test_a_hidden_test_names_the_method_that_did_not_compile_and_its_line(self) -> None:
+        test = graded("half", "// BEGIN HIDDEN TESTS\nhalf(4712) == 2356\n// END HIDDEN TESTS")
+        other = labelled("other", "int third(int x) { return x / ; }")
+        self.write("a.ipynb", other, labelled("answer", "int half(int x) {\n  int y = x / 2\n  return y;\n}"))
+        answers = [labelled(name, STUB, solution=True) for name in ("other", "answer")]
+        grade_folder(self.folder, self.write("assignment.ipynb", *answers, test))
+        self.assertEqual(
+            [
+                "CompileError: cannot find symbol: method half",
+                "a cell with half did not compile: ';' expected",
+                "    at cell 2, line 2: int y = x / 2",
+            ],
+            nbformat.read(self.folder / "graded/a.ipynb", 4).cells[-1].outputs[0].traceback,
+        )
+
+    @without_the_solutions_run
     def test_each_unreadable_file_gets_a_row_and_loses_its_earlier_copy(self):
         damaged = [b"", b"\xff\x00\xfe", b"[]", b"null", b"{}", b'{"cells": {}}', b'{"cells": [1]}', b"[" * 100_000]
         for number, content in enumerate(damaged):

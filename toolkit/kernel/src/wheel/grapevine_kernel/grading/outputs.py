@@ -10,6 +10,7 @@ from nbformat import NotebookNode
 VERDICT = re.compile(r"Not yet:|Right\.$|(?:yes  |no   |-    )[a-z]|^Further failed checks")
 REASON = re.compile(r" {8}\S")
 PLACE = re.compile(r"cell \d+, line \d+")
+MISSING = re.compile(r"cannot find symbol\s+symbol:\s+(\w+ (\w+))")
 # So many lines are kept at the start and at the end: of the verdicts, and of all. nbgrader's own limit is 1000.
 KEPT_VERDICTS = 50
 KEPT_LINES = 100
@@ -24,7 +25,7 @@ def remember_failures(cell: NotebookNode, failed: list[dict[str, Any]]) -> None:
         cell.metadata[FAILURES] = texts[:KEPT_VERDICTS]
 
 
-def hide_output(cell: NotebookNode, own: dict[str, str]) -> None:
+def hide_output(cell: NotebookNode, own: dict[str, str], earlier: list[NotebookNode]) -> None:
     """Leaves of a hidden test only its points, its verdicts, and an error's first line with its places in the student's own lines.
 
     What it printed or displayed may come from the answer, and show the test's inputs. Warnings and tracebacks quote it.
@@ -36,11 +37,27 @@ def hide_output(cell: NotebookNode, own: dict[str, str]) -> None:
     ]
     errors = [output for output in cell.outputs if output.output_type == "error"]
     for error in errors:
-        error.evalue = error.evalue.partition("\n")[0]
-        places = dict.fromkeys(PLACE.findall("\n".join(error.traceback)))
-        error.traceback = [f"{error.ename}: {error.evalue}", *(f"    at {at}: {own[at].strip()}" for at in places if at in own)]
+        missing = MISSING.match(error.evalue)
+        error.evalue = f"cannot find symbol: {missing[1]}" if missing else error.evalue.partition("\n")[0]
+        causes = _compile_errors(missing[2], earlier, own) if missing else []
+        error.traceback = [f"{error.ename}: {error.evalue}", *_own_lines(error, own), *causes]
     if texts := [text for text in cell.metadata.pop(FAILURES, []) if all(text != error.evalue for error in errors)]:
         cell.outputs.insert(0, NotebookNode(output_type="stream", name="stdout", text="\n".join(texts) + "\n"))
+
+
+def _own_lines(error: NotebookNode, own: dict[str, str]) -> list[str]:
+    places = dict.fromkeys(PLACE.findall("\n".join(error.traceback)))
+    return [f"    at {at}: {own[at].strip()}" for at in places if at in own]
+
+
+def _compile_errors(name: str, cells: list[NotebookNode], own: dict[str, str]) -> list[str]:
+    """Why a name may be missing: the compile errors in the student's lines of the cells that have it."""
+    lines = []
+    for cell in cells:
+        for error in cell.get("outputs", []):
+            if error.get("ename") == "CompileError" and name in re.findall(r"\w+", cell.source) and (places := _own_lines(error, own)):
+                lines += [f"a cell with {name} did not compile: {error.evalue.partition('\n')[0]}", *places]
+    return lines
 
 
 def shorten_output(cell: NotebookNode) -> None:

@@ -187,7 +187,7 @@ class HideTests(NbGraderPreprocessor):
     """Removes hidden tests, which may hold a solution, and the output that could give them away."""
 
     def preprocess(self, nb: NotebookNode, resources: Resources) -> tuple[NotebookNode, Resources]:
-        self._own = student_lines(nb.cells)
+        self._own, self._cells = student_lines(nb.cells), nb.cells
         super().preprocess(nb, resources)
         return nb, resources
 
@@ -195,5 +195,5 @@ class HideTests(NbGraderPreprocessor):
         visible = without_hidden_tests(cell) if is_test(cell) else cell.source
         if visible != cell.source:
             cell.source = f"{visible}\n// Hidden tests ran here.".lstrip()
-            hide_output(cell, self._own)
+            hide_output(cell, self._own, self._cells[:index])
         return cell, resources
