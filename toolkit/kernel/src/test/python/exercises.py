@@ -26,6 +26,10 @@ COURSE = pathlib.Path(__file__).resolve().parents[5] / "notebooks/course"
 PASS_ON = "for (int i = 0; i < x.length; i++) next[(i + 1) % x.length] = x[i];"
 IN_PLACE = PASS_ON + " System.arraycopy(next, 0, x, 0, x.length);"
 TOO_FEW = "next = Arrays.copyOf(x, x.length - 1);"
+ROUND_IN_PLACE = "A.divi(h).round().mul(h)"
+METROPOLIS = "w[i][j] = 1.0 / (1 + Math.max(graph.degree(i), graph.degree(j)))"
+NOISE = ".mul(Math.sqrt(2 * a))"
+HALF_WIDTH = "2.776 * Math.sqrt(squares / (d.length - 1) / d.length)"
 TRACK = "round.mix(state.Y()).add(G).sub(state.G());\n        return new State(round.mix(X.sub(Y.mul(eta)))"
 ALL_JOBS = "int k = 0; k < jobs.size(); k++) answered.accept(k, Cluster.answer(jobs.get(k)))"
 
@@ -37,6 +41,7 @@ NEAR_MISSES = {
             PASS_ON,
             PASS_ON.replace("next[(i + 1) % x.length] = x[i]", "next[i] = x[(i + 1) % x.length]"),
             PASS_ON.replace("= x[i]", "= next[i]"),
+            "for (int i = 0; i < 4; i++) next[(i + 1) % 4] = x[i];",
             IN_PLACE,
             TOO_FEW,
         ),
@@ -46,12 +51,14 @@ NEAR_MISSES = {
         ("2.0 / 9", "1.0 / 9", "1.0 / 3", "2.0 / 3"),
         ("100.0 * 9 / (9 + 8 * 2)", "100.0 / 9", "100.0 * 8 / (8 + 8)", "100.0 * 9 / (9 + 8)"),
         (
-            "1.0 / (1 + Math.max(graph.degree(i), graph.degree(j)))",
-            "1 / (1 + Math.max(graph.degree(i), graph.degree(j)))",
-            "1.0 / (1 + Math.min(graph.degree(i), graph.degree(j)))",
-            "1.0 / (1 + graph.degree(i))",
-            "1.0 / (1 + IntStream.range(0, w.length).map(graph::degree).max().getAsInt())",
-            "0.25",
+            METROPOLIS,
+            METROPOLIS.replace("1.0", "1"),
+            METROPOLIS.replace("max", "min"),
+            "w[i][j] = 1.0 / (1 + graph.degree(i))",
+            "if (j > i) w[i][j] = w[j][i] = 1.0 / (1 + graph.degree(i))",
+            "w[i][j] = 1.0 / (1 + graph.degree(Math.max(i, j)))",
+            "w[i][j] = 1.0 / (1 + IntStream.range(0, w.length).map(graph::degree).max().getAsInt())",
+            "w[i][j] = 0.25",
         ),
     ],
     "2-graphs": [
@@ -84,13 +91,21 @@ NEAR_MISSES = {
             TRACK.replace("round.mix(state.Y())", "state.Y()"),
             TRACK.replace("round.mix(state.Y()).add(G).sub(state.G())", "round.mix(G)"),
             TRACK.replace("round.mix(state.Y()).add(G).sub(state.G())", "round.mix(state.Y().add(G).sub(state.G()))"),
+            TRACK.replace("eta", "learningRate"),
             TRACK.replace("X.sub(Y.mul(eta))", "X.sub(state.Y().mul(eta))"),
             TRACK.replace("round.mix(X.sub(Y.mul(eta)))", "round.mix(X).sub(Y.mul(eta))"),
         ),
     ],
     "5-what-to-average": [
         ("{5 / 55.0, 2 / 55.0}", "{5 / 55.0, 1 / 55.0}", "{0.5, 0.36}", "{5 / 55.0, Math.sqrt(2 / 55.0)}"),
-        ("X.sub(next).mul(0.1 / eta)", "X.sub(next).mul(0.1)", "next.sub(X).mul(0.1 / eta)", "round.gradients(X).mul(0.1)"),
+        (
+            "X.sub(next).mul(0.1 / eta)",
+            "X.sub(next).mul(0.1)",
+            "X.sub(next)",
+            "X.sub(next).mul(0.1 / learningRate)",
+            "next.sub(X).mul(0.1 / eta)",
+            "round.gradients(X).mul(0.1)",
+        ),
         ("best = four[3]", "best = four[0]", "best = four[1]", "best = four[2]"),
     ],
     "6-messages": [
@@ -106,6 +121,8 @@ NEAR_MISSES = {
             "A.div(h).floor().mul(h)",
             "A.mul(h).round().div(h)",
             "A.mul(2).round().div(2)",
+            "A.div(0.4).round().mul(0.4)",
+            ROUND_IN_PLACE,
             "A.div(h).add(0.5).trunc().mul(h)",
         ),
     ],
@@ -123,7 +140,15 @@ NEAR_MISSES = {
     "8-samples": [
         ("0.1 * (1 - 1 / (1.01 * 1.01))", "0.1 * (1 - 1 / 1.01)", "0.05 * (1 - 1 / (1.01 * 1.01))", "0.1 * (1.01 * 1.01 - 1)"),
         ("[many / 10]", "[many * 9 / 10]", "[many / 20]", "[many / 2]"),
-        ("Math.sqrt(2 * a)", "Math.sqrt(a)", "2 * a", "2 * Math.sqrt(a)"),
+        (
+            NOISE,
+            ".mul(Math.sqrt(a))",
+            ".mul(2 * a)",
+            ".mul(2 * Math.sqrt(a))",
+            ".mul(Math.sqrt(2 * 0.01))",
+            ".add(1)" + NOISE,
+            NOISE + "; noise = round.mix(noise)",
+        ),
     ],
     "9-privacy": [
         ("Math.sqrt(100 / (50 / 100.0 + 50 / 900.0))", "100 / (50 / 10.0 + 50 / 30.0)", "Math.sqrt((100 + 900) / 2.0)", "20"),
@@ -141,6 +166,7 @@ NEAR_MISSES = {
         (
             "(a * b + lambda * x) / (a + lambda)",
             "(b + lambda * x) / (1 + lambda)",
+            "(a * b + lambda * x) / (1 + a * lambda)",
             "(a * x + lambda * b) / (a + lambda)",
             "(a * b + 2 * lambda * x) / (a + 2 * lambda)",
         ),
@@ -149,7 +175,8 @@ NEAR_MISSES = {
         ("0.4 * 4 / (5 * (2 - 0.4))", "0.4 * 2 / (5 * (2 - 0.4))", "0.4 * 4 / (5 * 2)", "0.4 * 0.4 * 4 / 5"),
         ("rate = 0.04", "rate = 0.02", "rate = 0.1", "rate = 0.01"),
         (
-            "2.776 * Math.sqrt(squares / (d.length - 1) / d.length)",
+            HALF_WIDTH,
+            HALF_WIDTH.replace("squares", "DoubleStream.of(d).map(a -> Math.pow(a - d[2], 2)).sum()"),
             "2.776 * Math.sqrt(squares / d.length / d.length)",
             "2.776 * Math.sqrt(squares / (d.length - 1))",
             "1.96 * Math.sqrt(squares / (d.length - 1) / d.length)",
@@ -167,7 +194,18 @@ NEAR_MISSES = {
     ],
 }
 # What these mistakes are told.
-FEEDBACK = {IN_PLACE: "Not yet: x was changed", TOO_FEW: "Not yet: 4 numbers are expected, and you have 3."}
+FEEDBACK = {
+    IN_PLACE: "Not yet: x was changed",
+    TOO_FEW: "Not yet: 9 numbers are expected, and you have 7.",
+    ROUND_IN_PLACE: "Not yet: A was changed",
+}
+# Right answers in another style, by the part of the solution that they replace.
+ALSO_RIGHT = {
+    METROPOLIS: "if (j > i) w[j][i] = " + METROPOLIS,
+    "A.div(h).round().mul(h)": "A.div(h).addi(0.5).floor().muli(h)",
+    NOISE: NOISE + ".neg()",
+    HALF_WIDTH: HALF_WIDTH.replace("2.776", "2.78"),
+}
 
 DRAWN_BOUND = r'\.(?:reference|and)\("[^"]*bound'
 
@@ -250,9 +288,10 @@ class NearMisses(unittest.TestCase):
             while "Check" not in "".join([cell.source, *checks]):
                 checks.append(cells.pop(0).source)
             right, *wrong = next(misses)
-            for answer in (*wrong, right):
+            accepted = dict.fromkeys([ALSO_RIGHT.get(right, right), right])
+            for answer in (*wrong, *accepted):
                 sources += [solution(cell).replace(right, answer, 1), *checks]
-                verdicts[len(sources) - 1] = (answer, "Right." if answer == right else FEEDBACK.get(answer, "Not yet"))
+                verdicts[len(sources) - 1] = (answer, "Right." if answer in accepted else FEEDBACK.get(answer, "Not yet"))
         notebook = nbformat.v4.new_notebook(cells=[nbformat.v4.new_code_cell(source) for source in sources])
         client = NotebookClient(notebook, kernel_name="grapevine", timeout=PATIENCE, resources={"metadata": {"path": COURSE}})
         with mock.patch.dict(os.environ, GRAPEVINE_SCALE="notebook", GRAPEVINE_CHARTS="none"):
