@@ -25,6 +25,10 @@ MISTAKES = {
         "keeps-the-mean": Mistake("a -> a - mean", "a -> a", {"factor-test": 2, "factor-hidden": 3}),
         "divides-by-zero": Mistake(" && length > 0", "", {"factor-hidden": 3}),
         "at-most-one": Mistake("return length;", "return Math.min(1, length);", {"factor-hidden": 3}),
+        "fixed-start": Mistake(
+            "new Random(0).doubles(W.length).toArray();", "new double[W.length]; x[0] = 1; x[1] = -1;", {"factor-hidden": 3}
+        ),
+        "hundred-rounds": Mistake("t < 1000", "t < 100", {"factor-hidden": 3}),
         "no-division": Mistake("pair[0] / pair[1]", "pair[0]", {"push-hidden": 3}),
         "no-share-for-itself": Mistake("(receivers[i].length + 1)", "receivers[i].length", {"push-hidden": 3}),
         "one-round-more": Mistake("t < rounds", "t <= rounds", {"push-test": 1, "push-hidden": 3}),
@@ -67,11 +71,13 @@ MISTAKES = {
         "forgets-its-correction": Mistake(
             "D.add(Y.sub(X).div(H * eta))", "Y.sub(X).div(H * eta)", {"corrected-test": 2, "corrected-hidden": 3}
         ),
+        "divided-by-the-first-rate": Mistake("H * eta", "H * learningRate", {"corrected-hidden": 3}, "a schedule"),
         "not-divided-by-eta": Mistake(".div(H * eta)", ".div(H)", {"corrected-test": 2, "corrected-hidden": 3}),
     },
     "compression": {
         "truncates": Mistake("Math.floor(x / h)", "(int) (x / h)", {"rounding-hidden": 2}),
         "nearest": Mistake("random.nextDouble()", "0.5", {"rounding-test": 1, "rounding-hidden": 2}),
+        "own-generator": Mistake("random.nextDouble()", "Math.random()", {"rounding-hidden": 2}, "do not come from random"),
         "chance-not-divided": Mistake("x / h - below", "x - h * below", {"rounding-hidden": 2}),
         "signed": Mistake("-Math.abs(x[j])", "-x[j]", {"top-hidden": 2}),
         "prefers-later": Mistake(
@@ -83,6 +89,8 @@ MISTAKES = {
         "changes-the-update": Mistake("memory[j] += update[j]", "memory[j] = update[j] += memory[j]", {"feedback-hidden": 2}),
         "sends-everything": Mistake("mix(Y.get(columns))", "mix(Y).get(columns)", {"blocks-hidden": 2}, "the bytes sent"),
         "mixes-the-old-models": Mistake("mix(Y.get(columns))", "mix(X.get(columns))", {"blocks-test": 1, "blocks-hidden": 2}),
+        "constant-rate": Mistake("mul(eta)", "mul(learningRate)", {"blocks-hidden": 2}, "under a schedule"),
+        "no-name": Mistake('round.messages().named("block " + block).mix', "round.mix", {"blocks-hidden": 2}, "late messages"),
         "always-the-first-column": Mistake("\":, {}:{}\", from, to", "\":, {}:{}\", block, block + 1", {"blocks-hidden": 2}),
     },
     "attacks": {
@@ -92,6 +100,11 @@ MISTAKES = {
         "unscaled-noise": Mistake("sigma * C *", "sigma *", {"noise-hidden": 3}),
         "lengthens-short-gradients": Mistake("Math.max(1, length / C)", "(length / C)", {"noise-test": 1, "noise-hidden": 3}),
         "uniform-noise": Mistake("random.nextGaussian()", "(2 * random.nextDouble() - 1)", {"noise-hidden": 3}),
+        "uniform-noise-of-the-right-variance": Mistake(
+            "random.nextGaussian()", "Math.sqrt(12) * (random.nextDouble() - 0.5)", {"noise-hidden": 3}, "within one standard deviation"
+        ),
+        "own-generator": Mistake("double[] sum =", "random = new Random(0); double[] sum =", {"noise-hidden": 3}, "not come from random"),
+        "overflow": Mistake("long sum", "int sum", {"unmask-hidden": 3}),
         "negative-remainder": Mistake("Math.floorMod(sum, R)", "sum % R", {"unmask-hidden": 3}),
         "one-sign": Mistake("revealed[j][i] - revealed[i][j]", "-revealed[j][i] - revealed[i][j]", {"unmask-hidden": 3}),
         "zero-is-missing": Mistake("y[i] < 0", "y[i] <= 0", {"unmask-hidden": 3}),
