@@ -128,7 +128,7 @@ final class CellControl extends DirectExecutionControl implements ExecutionContr
     }
 
     @Override
-    public String invoke(String className, String methodName) throws RunException, InternalException {
+    public String invoke(String className, String methodName) throws RunException {
         if (observer == null) return "";
         if (thrown != null) throw converted(thrown); // in int a = f(), b = g(); JShell would go on after f() failed
         value = null;
@@ -167,13 +167,13 @@ final class CellControl extends DirectExecutionControl implements ExecutionContr
         housekeeper.outOfMemory();
     }
 
-    private Method code(String className, String methodName) throws InternalException {
+    private Method code(String className, String methodName) {
         try {
             Method method = findClass(className).getDeclaredMethod(methodName);
             method.setAccessible(true);
             return method;
         } catch (ReflectiveOperationException | LinkageError e) {
-            throw new InternalException("Bug: the compiled cell cannot be found, " + e);
+            throw new InternalError(e); // the compiler has crashed, and JShell would go on as if the code had run
         }
     }
 

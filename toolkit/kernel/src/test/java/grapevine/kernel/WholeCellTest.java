@@ -181,6 +181,26 @@ class WholeCellTest {
     }
 
     @Test
+    void aVariableWhoseTypeIsAnIntersectionOfManyCanBeUsed() {
+        assertEquals(
+                "2 2.5 a 7",
+                notebook.value(
+                        """
+                        int size(Map<String, ?> row) { return row.size(); }
+                        var row = Map.of("weight", 170, "variety", "Elstar");
+                        var numbers = List.of(1, 2.5);
+                        var either = numbers.isEmpty() ? 1 : "a";
+                        interface Rule<T> { int rate(); }
+                        interface Trait {}
+                        record One(int rate) implements Trait, Rule<One> {}
+                        record Other(int rate) implements Trait, Rule<Other> {}
+                        var rules = List.of(new One(3), new Other(4));
+                        int sum = 0;
+                        for (var rule : rules) sum += rule.rate();
+                        size(row) + " " + numbers.get(1).doubleValue() + " " + String.valueOf(either) + " " + sum"""));
+    }
+
+    @Test
     void codeFromAStrayBraceOnIsOnePiece() {
         assertEquals(List.of(RULE, "}} int a = 1;"), pieces(RULE + "}} int a = 1;"));
     }

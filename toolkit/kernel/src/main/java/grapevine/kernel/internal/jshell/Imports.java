@@ -58,7 +58,10 @@ final class Imports extends ArrayList<Snippet> {
             addWords(piece);
             // newer versions of JShell compile methods of the same name together, without looking them up
             shell.methods().filter(m -> isNamed(m.name())).forEach(m -> addWords(m.source()));
-            return shell.eval(piece);
+            List<SnippetEvent> events = shell.eval(piece);
+            for (SnippetEvent event : events)
+                if (event.snippet() instanceof VarSnippet variable) Intersections.shorten(variable);
+            return events;
         } finally {
             words.remove();
         }
