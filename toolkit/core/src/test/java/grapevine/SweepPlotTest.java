@@ -209,6 +209,20 @@ class SweepPlotTest {
     }
 
     @Test
+    void thePlotOfASweepsTableNamesAMethodThatDiverged() {
+        Results results = Sweep.of(DIGITS)
+                .algorithm("calm", e -> e.gossipSgd())
+                .algorithm("wild", e -> e.gossipSgd(1e200))
+                .seeds(0)
+                .run(2);
+        String caption = Plot.of(results.tidy(), "round", "accuracy")
+                .colour("algorithm")
+                .chart()
+                .caption();
+        assertTrue(caption.matches(".*wild: .*diverged.*"), caption);
+    }
+
+    @Test
     void theTableOfSeedsWithOwnClocksGivesNoSawTooth() {
         Results results = Sweep.of(
                         DIGITS.timing(t -> t.compute(new ExponentialTime(1))).evaluateEvery(1))

@@ -3,6 +3,7 @@ package grapevine.charts;
 import static grapevine.base.Records.require;
 
 import grapevine.base.Component;
+import grapevine.charts.figure.ChartNotes;
 import grapevine.charts.tidy.DataColumn;
 import grapevine.charts.tidy.Layer;
 import grapevine.charts.tidy.PlotKind;
@@ -67,12 +68,17 @@ public sealed class Plot implements Drawable permits SweepPlot {
         require(more != null, "Plot.of(table, x, y) needs the names of columns, got null");
         List<String> ys =
                 Stream.concat(Stream.of(y), Stream.of(more)).distinct().toList();
-        return ofLayers(Layer.of("Plot.of(table, x, y)", table, x, ys));
+        return ofColumns("Plot.of(table, x, y)", table, x, ys);
     }
 
     /** Plots one column of a table: a histogram of numbers, or a bar that counts each text. */
     public static Plot of(Table table, String column) {
-        return ofLayers(Layer.of("Plot.of(table, column)", table, column, List.of()));
+        return ofColumns("Plot.of(table, column)", table, column, List.of());
+    }
+
+    private static Plot ofColumns(String call, Table table, String x, List<String> ys) {
+        Plot plot = ofLayers(Layer.of(call, table, x, ys));
+        return plot.with(plot.options.withRemarksOf(table));
     }
 
     /** Plots numbers against their positions, a map's values against its keys, or a matrix as a heat map. */
@@ -338,7 +344,7 @@ public sealed class Plot implements Drawable permits SweepPlot {
     /** The finished chart, which {@link Chart#row} can put beside others. */
     @Override
     public Chart chart() {
-        return new TablePanels(options, roles, band).chart();
+        return ChartNotes.add(new TablePanels(options, roles, band).chart(), options.remarks());
     }
 
     /** The chart under another title; see {@link Chart#title(String)}. */

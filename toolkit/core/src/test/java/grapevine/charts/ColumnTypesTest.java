@@ -141,6 +141,15 @@ class ColumnTypesTest {
     }
 
     @Test
+    void aRowWithoutANameKeepsItsPlace() {
+        Chart bars = Plot.of(csv("region,acc;EU,0.5;,0.6;APAC,0.7"), "region", "acc")
+                .bars()
+                .chart();
+        assertEquals(List.of("EU", "APAC", "no region"), texts(curve(bars, 0).path("hovertext")));
+        assertEquals(List.of("0.5", "0.7", "0.6"), texts(curve(bars, 0).path("customdata")));
+    }
+
+    @Test
     void aMeanThatLacksAValueIsNamed() {
         Plot bars = Plot.of(csv("method,loss;a,0.2;a,Infinity;b,0.6;b,0.6"), "method", "loss");
         assertTrue(bars.bars().chart().caption().endsWith("and not shown: in a"));

@@ -131,6 +131,15 @@ round;accuracy;method;day;at;clock;done;id;zip;loss
     }
 
     @Test
+    void durationsOfMoreThanADayAreSeconds() throws IOException {
+        assertEquals(
+                List.of(90.0, "", 94_200.0, 360_000.5),
+                values(csv("run,took\na,00:01:30\nb,NA\nc,26:10:00\nd,100:00:00.5\n")
+                                .table())
+                        .get(1));
+    }
+
+    @Test
     void anAccentIsOneCharacterHoweverItWasSaved() throws IOException {
         assertEquals(
                 List.of("é", "é"),

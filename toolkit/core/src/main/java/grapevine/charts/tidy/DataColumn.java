@@ -20,6 +20,7 @@ import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.BaseStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import tech.tablesaw.api.BooleanColumn;
 import tech.tablesaw.columns.Column;
 
@@ -234,6 +235,20 @@ public final class DataColumn {
     /** Whether it holds dates, which say where a value stands, as names do. */
     boolean isDates() {
         return time.filter(scale -> scale != TimeScale.CLOCK).isPresent();
+    }
+
+    /** Names, of which a missing one is called as in "no region", so that its rows keep a place along an axis. */
+    DataColumn withMissingNamed() {
+        boolean names = isText()
+                && categories.stream().allMatch(level -> number(level.name()).isEmpty());
+        if (!names || Arrays.stream(values).noneMatch(Double::isNaN)) return this;
+        return new DataColumn(
+                name,
+                Arrays.stream(values)
+                        .map(value -> Double.isNaN(value) ? categories.size() : value)
+                        .toArray(),
+                Stream.concat(categories.stream(), Stream.of(Level.category("no " + name)))
+                        .toList());
     }
 
     /** The same values again and again. */

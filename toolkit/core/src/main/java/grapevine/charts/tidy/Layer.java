@@ -60,7 +60,7 @@ public record Layer(
         table.columns()
                 .forEach(column ->
                         columns.put(column.name(), DataColumn.of(call, column).unlessFactor()));
-        DataColumn first = column(call, columns, x);
+        DataColumn first = column(call, columns, x).withMissingNamed();
         if (ys.isEmpty()) return List.of(of(x, Source.TABLE, columns, Optional.empty(), first.withInfinities()));
         return ys.stream()
                 .map(y -> of(
@@ -68,7 +68,7 @@ public record Layer(
                         Source.TABLE,
                         columns,
                         Optional.of(first),
-                        column(call, columns, y).withInfinities()))
+                        column(call, columns, y).withInfinities().withMissingNamed()))
                 .toList();
     }
 

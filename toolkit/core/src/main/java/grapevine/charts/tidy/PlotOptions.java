@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.DoubleUnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tech.tablesaw.api.Table;
 
 /**
  * What a plot has besides the roles of its columns.
@@ -13,11 +15,15 @@ import java.util.stream.Stream;
  * @param layers the numbers of tables and arrays; beside a sweep, those that were added
  * @param kind that of a sweep's own numbers; empty if they decide
  * @param bins about how many a histogram has; 0 if the numbers decide
+ * @param remarks what its table says that it lacks
  */
-public record PlotOptions(List<Layer> layers, List<Reference> references, Optional<PlotKind> kind, int bins)
+public record PlotOptions(
+        List<Layer> layers, List<Reference> references, Optional<PlotKind> kind, int bins, List<String> remarks)
         implements Changeable<PlotOptions> {
 
-    public static final PlotOptions NONE = new PlotOptions(List.of(), List.of(), Optional.empty(), 0);
+    public static final PlotOptions NONE = new PlotOptions(List.of(), List.of(), Optional.empty(), 0, List.of());
+
+    private static final Pattern REMARKS = Pattern.compile("^\\w+ \\((.*: .*)\\)$");
 
     /**
      * A line to compare with: a function of x, or else a constant along an axis.
@@ -37,6 +43,15 @@ public record PlotOptions(List<Layer> layers, List<Reference> references, Option
         Layer added = before.isPresent() ? layer.drawn(before, false) : layer;
         return with(PlotOptions::layers)
                 .to(Stream.concat(layers.stream(), Stream.of(added)).toList());
+    }
+
+    /** With the remarks that end the name of a sweep's table, as in "runs (SGD: 1 of 3 seeds)". */
+    public PlotOptions withRemarksOf(Table table) {
+        return with(PlotOptions::remarks)
+                .to(REMARKS.matcher(String.valueOf(table.name()))
+                        .results()
+                        .map(found -> found.group(1))
+                        .toList());
     }
 
     public PlotOptions and(Reference line) {

@@ -45,6 +45,9 @@ final class PlainTable {
     private static final Pattern PRINTED =
             Pattern.compile("(?:tensor|np\\.\\w+)\\((-?\\d+\\.?\\d*(?:e[-+]\\d+)?)(?:, [^\\[]*)?\\)");
 
+    /** Hours, minutes and seconds, such as 26:10:00. */
+    private static final Pattern DURATION = Pattern.compile("(\\d{1,9}):([0-5]\\d):([0-5]\\d(?:\\.\\d+)?)");
+
     private final TableOptions options;
     private final Report report;
 
@@ -117,6 +120,10 @@ final class PlainTable {
                     : numbers(name, numbers);
         NumericColumn dates = NumericColumn.dates(parts, options.format());
         if (dates.isValid()) return dates(name, dates);
+        List<String> cells = numbers.cells();
+        if (cells.stream().anyMatch(DURATION.asMatchPredicate())
+                && cells.stream().allMatch(DURATION.asMatchPredicate().or(options.format()::isMissingNumber)))
+            return DoubleColumn.create(name, cells.stream().mapToDouble(PlainTable::seconds));
         NumericColumn meant = dates.valid() > numbers.valid() ? dates : numbers;
         if (declared == Declared.NOTHING
                 && meant.valid() == 0
@@ -146,6 +153,15 @@ final class PlainTable {
         if (printed.matches()) return Double.parseDouble(printed.group(1));
         if (!UNBOUNDED.matcher(cell).matches()) return Double.NaN;
         return Double.parseDouble(cell.replace(',', '.').replaceFirst("(?i)inf(inity)?|∞", "Infinity"));
+    }
+
+    /** NaN unless the cell is a duration. */
+    private static double seconds(String cell) {
+        Matcher parts = DURATION.matcher(cell);
+        if (!parts.matches()) return Double.NaN;
+        return 3600.0 * Integer.parseInt(parts.group(1))
+                + 60 * Integer.parseInt(parts.group(2))
+                + Double.parseDouble(parts.group(3));
     }
 
     private Column<?> texts(String name, List<TextColumn> parts, boolean literal) {
