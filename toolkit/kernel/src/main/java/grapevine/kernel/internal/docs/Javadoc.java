@@ -15,6 +15,7 @@ import com.sun.source.doctree.ReferenceTree;
 import com.sun.source.doctree.ReturnTree;
 import com.sun.source.doctree.SeeTree;
 import com.sun.source.doctree.SinceTree;
+import com.sun.source.doctree.SnippetTree;
 import com.sun.source.doctree.StartElementTree;
 import com.sun.source.doctree.SummaryTree;
 import com.sun.source.doctree.SystemPropertyTree;
@@ -22,14 +23,15 @@ import com.sun.source.doctree.TextTree;
 import com.sun.source.doctree.ThrowsTree;
 import com.sun.source.doctree.UnknownBlockTagTree;
 import com.sun.source.util.DocTrees;
-import com.sun.source.util.SimpleDocTreeVisitor;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Converts a documentation comment to HTML with only harmless elements and no attributes. */
-public final class Javadoc extends SimpleDocTreeVisitor<Void, Void> {
+public final class Javadoc {
 
     private static final Set<String> ELEMENTS = Set.of(
             ("p pre ul ol li dl dt dd b strong i em code tt br blockquote table thead tbody tr td th caption h1 h2 h3 h4 h5 h6"
@@ -53,7 +55,7 @@ public final class Javadoc extends SimpleDocTreeVisitor<Void, Void> {
         if (tree == null) return "";
         Javadoc javadoc = new Javadoc(file.trees());
         javadoc.add(tree.getFullBody());
-        for (DocTree tag : tree.getBlockTags()) javadoc.visit(tag, null);
+        javadoc.add(tree.getBlockTags());
         if (!javadoc.heading.isEmpty()) javadoc.html.append("</dl>");
         return javadoc.html.toString();
     }
@@ -66,22 +68,60 @@ public final class Javadoc extends SimpleDocTreeVisitor<Void, Void> {
                 .replace("\"", "&quot;");
     }
 
-    private void add(List<? extends DocTree> trees) {
-        visit(trees, null);
+    private void add(List<? extends DocTree> parts) {
+        parts.forEach(this::add);
     }
 
-    private Void code(String text) {
+    private void add(DocTree tree) {
+        switch (tree) {
+            case TextTree text -> text(text.getBody());
+            case EntityTree entity -> text(Objects.requireNonNullElse(trees.getCharacters(entity), entity.toString()));
+            case StartElementTree start -> element(start.getName().toString(), "<");
+            case EndElementTree end -> element(end.getName().toString(), "</");
+            case LiteralTree literal
+            when tree.getKind() == DocTree.Kind.CODE -> code(literal.getBody().getBody());
+            case LiteralTree literal -> add(literal.getBody());
+            case LinkTree link ->
+                add(
+                        link.getLabel().isEmpty()
+                                ? Stream.ofNullable(link.getReference()).toList()
+                                : link.getLabel());
+            case ReferenceTree name ->
+                code(name.getSignature().replaceFirst("^#", "").replace('#', '.'));
+            case SummaryTree summary -> add(summary.getSummary());
+            case IndexTree index -> add(index.getSearchTerm());
+            case SystemPropertyTree property -> code(property.getPropertyName().toString());
+            case InheritDocTree _ -> {} // the text is with the overridden method
+            case ReturnTree result when result.isInline() -> between("Returns ", result.getDescription(), ".");
+            case BlockTagTree tag -> addTag(tag);
+            case SnippetTree _ -> html.append("<pre>" + escaped(snippet(tree.toString())) + "</pre>");
+            default -> text(tree.toString());
+        }
+    }
+
+    private void addTag(BlockTagTree tag) {
+        switch (tag) {
+            case ParamTree param -> {
+                String name = param.getName().toString();
+                entry("Parameters", param.isTypeParameter() ? "<" + name + ">" : name, param.getDescription());
+            }
+            case ReturnTree result -> entry("Returns", "", result.getDescription());
+            case ThrowsTree error -> entry("Throws", error.getExceptionName().getSignature(), error.getDescription());
+            case SeeTree see -> entry("See also", "", see.getReference());
+            case SinceTree since -> entry("Since", "", since.getBody());
+            case DeprecatedTree deprecated -> entry("Deprecated", "", deprecated.getBody());
+            case UnknownBlockTagTree note
+            when NOTES.containsKey(note.getTagName()) -> entry(NOTES.get(note.getTagName()), "", note.getContent());
+            default -> {} // @author, @version, @serial: nothing that helps while typing
+        }
+    }
+
+    private void text(String text) {
+        html.append(escaped(text));
+    }
+
+    private void code(String text) {
         html.append("<code>").append(escaped(text)).append("</code>");
-        return null;
-    }
-
-    @Override
-    protected Void defaultAction(DocTree tree, Void nothing) {
-        if (tree instanceof BlockTagTree) return null; // @author, @version, @serial: nothing that helps while typing
-        String source = tree.toString();
-        if (!source.startsWith("{@snippet")) html.append(escaped(source));
-        else html.append("<pre>").append(escaped(snippet(source))).append("</pre>");
-        return null;
     }
 
     private static String snippet(String source) {
@@ -91,131 +131,22 @@ public final class Javadoc extends SimpleDocTreeVisitor<Void, Void> {
                 .stripIndent();
     }
 
-    @Override
-    public Void visitText(TextTree tree, Void nothing) {
-        html.append(escaped(tree.getBody()));
-        return null;
-    }
-
-    @Override
-    public Void visitEntity(EntityTree tree, Void nothing) {
-        String characters = trees.getCharacters(tree);
-        html.append(escaped(characters == null ? tree.toString() : characters));
-        return null;
-    }
-
-    @Override
-    public Void visitStartElement(StartElementTree tree, Void nothing) {
-        return element(tree.getName().toString(), "<");
-    }
-
-    @Override
-    public Void visitEndElement(EndElementTree tree, Void nothing) {
-        return element(tree.getName().toString(), "</");
-    }
-
-    private Void element(String name, String open) {
+    private void element(String name, String open) {
         String lower = name.toLowerCase(Locale.ROOT);
         if (ELEMENTS.contains(lower)) html.append(open).append(lower).append('>');
-        return null;
     }
 
-    @Override
-    public Void visitLiteral(LiteralTree tree, Void nothing) {
-        if (tree.getKind() == DocTree.Kind.CODE) return code(tree.getBody().getBody());
-        html.append(escaped(tree.getBody().getBody()));
-        return null;
-    }
-
-    @Override
-    public Void visitLink(LinkTree tree, Void nothing) {
-        if (tree.getLabel().isEmpty()) return visit(tree.getReference(), null);
-        add(tree.getLabel());
-        return null;
-    }
-
-    @Override
-    public Void visitReference(ReferenceTree tree, Void nothing) {
-        return code(tree.getSignature().replaceFirst("^#", "").replace('#', '.'));
-    }
-
-    @Override
-    public Void visitSummary(SummaryTree tree, Void nothing) {
-        add(tree.getSummary());
-        return null;
-    }
-
-    @Override
-    public Void visitIndex(IndexTree tree, Void nothing) {
-        return visit(tree.getSearchTerm(), null);
-    }
-
-    @Override
-    public Void visitSystemProperty(SystemPropertyTree tree, Void nothing) {
-        return code(tree.getPropertyName().toString());
-    }
-
-    @Override
-    public Void visitInheritDoc(InheritDocTree tree, Void nothing) {
-        return null; // the text is with the overridden method
-    }
-
-    /** Begins an entry; entries in a row with the same heading share it. */
-    private void entry(String heading, String name) {
+    /** Entries in a row with the same heading share it. */
+    private void entry(String heading, String name, List<? extends DocTree> content) {
         if (this.heading.isEmpty()) html.append("<dl>");
         if (!heading.equals(this.heading)) html.append("<dt>").append(heading).append("</dt>");
         this.heading = heading;
-        html.append("<dd>");
-        if (name.isEmpty()) return;
-        code(name);
-        html.append(": ");
+        between(name.isEmpty() ? "<dd>" : "<dd><code>" + escaped(name) + "</code>: ", content, "</dd>");
     }
 
-    private Void entry(String heading, String name, List<? extends DocTree> content) {
-        entry(heading, name);
+    private void between(String before, List<? extends DocTree> content, String after) {
+        html.append(before);
         add(content);
-        html.append("</dd>");
-        return null;
-    }
-
-    @Override
-    public Void visitParam(ParamTree tree, Void nothing) {
-        String name = tree.getName().toString();
-        return entry("Parameters", tree.isTypeParameter() ? "<" + name + ">" : name, tree.getDescription());
-    }
-
-    @Override
-    public Void visitReturn(ReturnTree tree, Void nothing) {
-        if (!tree.toString().startsWith("{")) return entry("Returns", "", tree.getDescription());
-        html.append("Returns ");
-        add(tree.getDescription());
-        html.append('.');
-        return null;
-    }
-
-    @Override
-    public Void visitThrows(ThrowsTree tree, Void nothing) {
-        return entry("Throws", tree.getExceptionName().getSignature(), tree.getDescription());
-    }
-
-    @Override
-    public Void visitSee(SeeTree tree, Void nothing) {
-        return entry("See also", "", tree.getReference());
-    }
-
-    @Override
-    public Void visitSince(SinceTree tree, Void nothing) {
-        return entry("Since", "", tree.getBody());
-    }
-
-    @Override
-    public Void visitDeprecated(DeprecatedTree tree, Void nothing) {
-        return entry("Deprecated", "", tree.getBody());
-    }
-
-    @Override
-    public Void visitUnknownBlockTag(UnknownBlockTagTree tree, Void nothing) {
-        String note = NOTES.get(tree.getTagName());
-        return note == null ? null : entry(note, "", tree.getContent());
+        html.append(after);
     }
 }

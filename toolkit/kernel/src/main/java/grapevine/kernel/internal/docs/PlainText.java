@@ -1,6 +1,5 @@
 package grapevine.kernel.internal.docs;
 
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -8,22 +7,6 @@ import java.util.regex.Pattern;
 public final class PlainText {
 
     private static final Pattern TOKEN = Pattern.compile("<(/?)(\\w+)>|[^<]+");
-    private static final Map<String, String> BEFORE = Map.ofEntries(
-            Map.entry("p", "\n\n"),
-            Map.entry("pre", "\n\n"),
-            Map.entry("/pre", "\n\n"),
-            Map.entry("blockquote", "\n\n"),
-            Map.entry("/ul", "\n"),
-            Map.entry("/ol", "\n"),
-            Map.entry("li", "\n- "),
-            Map.entry("br", "\n"),
-            Map.entry("tr", "\n"),
-            Map.entry("td", "  "),
-            Map.entry("th", "  "),
-            Map.entry("dl", "\n\n"),
-            Map.entry("dt", "\n"),
-            Map.entry("dd", "\n    "),
-            Map.entry("hr", "\n\n"));
 
     private final StringBuilder text = new StringBuilder();
     private boolean preformatted;
@@ -47,7 +30,14 @@ public final class PlainText {
     private void element(String name) {
         if (name.endsWith("pre")) preformatted = !name.startsWith("/");
         if (name.matches("/?h[1-6]")) text.append("\n\n");
-        text.append(BEFORE.getOrDefault(name, ""));
+        switch (name) {
+            case "p", "pre", "/pre", "blockquote", "dl", "hr" -> text.append("\n\n");
+            case "/ul", "/ol", "br", "tr", "dt" -> text.append("\n");
+            case "li" -> text.append("\n- ");
+            case "td", "th" -> text.append("  ");
+            case "dd" -> text.append("\n    ");
+            default -> {}
+        }
     }
 
     private void words(String escaped) {
