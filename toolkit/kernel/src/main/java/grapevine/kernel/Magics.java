@@ -4,7 +4,6 @@ import grapevine.kernel.internal.docs.Spelling;
 import grapevine.kernel.internal.jshell.Failure;
 import grapevine.kernel.internal.jshell.Stopwatch;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.dflib.jjava.jupyter.kernel.display.DisplayData;
 
 /** The magics, commands to the kernel that begin with {@code %}; they have the same names as in JJava and IPython. */
@@ -21,6 +19,7 @@ final class Magics {
     /** The only magic whose argument is Java code. */
     static final String TIME = "time";
 
+    private static final Set<String> WITHOUT_ARGUMENTS = Set.of("who", "whos", "lsmagic", "magics");
     private static final Map<String, String> HELP = new LinkedHashMap<>();
 
     static {
@@ -46,37 +45,12 @@ final class Magics {
 
     private final Evaluator evaluator;
     private final Libraries libraries;
-    private final Map<String, Magic> magics = new HashMap<>();
-
-    /** Runs a magic and returns why it failed, if it did. */
-    private interface Magic {
-        Optional<Failure> run(Piece piece, MagicLine line, Consumer<Object> show);
-    }
+    private final Loading loading;
 
     Magics(Evaluator evaluator, Libraries libraries) {
         this.evaluator = evaluator;
         this.libraries = libraries;
-    }
-
-    /** Registers the magics when the first one is used, so that other sessions start faster. */
-    private void register() {
-        Loading loading = new Loading(evaluator);
-        magics.put("%time", this::time);
-        magics.put("%%time", this::time);
-        magics.put("%classpath", (piece, line, show) -> onThread(piece, () -> libraries.addPaths(line)));
-        magics.put("%jars", magics.get("%classpath"));
-        magics.put("%maven", (piece, line, show) -> onThread(piece, () -> libraries.addArtifacts(line)));
-        magics.put("%mavenRepo", (piece, line, show) -> onThread(piece, () -> libraries.addRepository(line)));
-        magics.put("%load", (piece, line, show) -> loading.load(line, show));
-        magics.put("%who", variables(name -> name));
-        magics.put("%whos", variables(this::described));
-        magics.put("%lsmagic", (piece, line, show) -> onThread(piece, () -> System.out.print(list())));
-        magics.put("%magics", magics.get("%lsmagic"));
-        magics.put("%%html", display(Display::html));
-        magics.put("%%svg", display(Display::svg));
-        magics.put("%%markdown", display(Display::markdown));
-        magics.put("%%latex", display(Display::latex));
-        magics.put("%%javascript", display(Display::javascript));
+        loading = new Loading(evaluator);
     }
 
     /** Whether there is a magic of this name with one sign. */
@@ -96,15 +70,35 @@ final class Magics {
 
     /** Runs a piece that is a magic. */
     Optional<Failure> run(Piece piece, Consumer<Object> show) {
-        if (magics.isEmpty()) register();
         MagicLine line = MagicLine.of(piece);
-        Magic magic = magics.get(line.title());
-        if (magic == null) return Optional.of(failure(piece, unknown(line.title())));
+        if (!HELP.containsKey(line.title())) return Optional.of(failure(piece, unknown(line.title())));
         try {
-            if (line.whole() || magic.equals(magics.get("%lsmagic"))) refuseArguments(line);
-            return magic.run(piece, line, show);
+            if (line.whole() || WITHOUT_ARGUMENTS.contains(line.name())) refuseArguments(line);
+            return switch (line.name()) {
+                case TIME -> time(piece, line, show);
+                case "load" -> loading.load(line, show);
+                default -> onThread(piece, () -> run(line));
+            };
         } catch (IllegalArgumentException e) {
             return Optional.of(failure(piece, e.getMessage()));
+        }
+    }
+
+    /** Runs a magic that evaluates no Java. */
+    private void run(MagicLine line) {
+        switch (line.name()) {
+            case "classpath", "jars" -> libraries.addPaths(line);
+            case "maven" -> libraries.addArtifacts(line);
+            case "mavenRepo" -> libraries.addRepository(line);
+            case "who" -> printVariables(name -> name);
+            case "whos" -> printVariables(this::described);
+            case "lsmagic", "magics" -> HELP.forEach((title, text) -> System.out.print(title + " " + text + "\n"));
+            case "html" -> display(line, Display::html);
+            case "svg" -> display(line, Display::svg);
+            case "markdown" -> display(line, Display::markdown);
+            case "latex" -> display(line, Display::latex);
+            case "javascript" -> display(line, Display::javascript);
+            default -> throw new IllegalStateException("Bug: " + line.title() + " has only its help");
         }
     }
 
@@ -133,21 +127,10 @@ final class Magics {
                         "    at " + place + ": " + place.text().strip()));
     }
 
-    private static String list() {
-        return HELP.entrySet().stream()
-                .map(e -> e.getKey() + " " + e.getValue() + "\n")
-                .collect(Collectors.joining());
-    }
-
-    private Magic variables(Function<String, String> text) {
-        return (piece, line, show) -> {
-            refuseArguments(line);
-            return onThread(piece, () -> {
-                List<String> names = evaluator.variables();
-                if (names.isEmpty()) System.out.println("There are no variables yet.");
-                names.forEach(name -> System.out.println(text.apply(name)));
-            });
-        };
+    private void printVariables(Function<String, String> text) {
+        List<String> names = evaluator.variables();
+        if (names.isEmpty()) System.out.println("There are no variables yet.");
+        names.forEach(name -> System.out.println(text.apply(name)));
     }
 
     /** A variable in one line, with the beginning of its value. */
@@ -189,14 +172,10 @@ final class Magics {
         return failure;
     }
 
-    private Magic display(Function<String, DisplayData> representation) {
-        return (piece, line, show) -> {
-            if (line.body().isBlank())
-                throw new IllegalArgumentException(
-                        line.title() + " needs something to show on the lines below it, got an empty cell");
-            return onThread(
-                    piece,
-                    () -> Display.display(representation.apply(line.body().stripTrailing())));
-        };
+    private static void display(MagicLine line, Function<String, DisplayData> representation) {
+        if (line.body().isBlank())
+            throw new IllegalArgumentException(
+                    line.title() + " needs something to show on the lines below it, got an empty cell");
+        Display.display(representation.apply(line.body().stripTrailing()));
     }
 }
