@@ -20,7 +20,7 @@ record CallSite(String head, List<String> arguments, int index) {
     private static final String COMMENT = "//[^\n]*+|/\\*.*?(?:\\*/|\\z)";
     private static final String OPEN_STRING = "\"(?:[^\"\\\\\n]++|\\\\.)*+";
     private static final String LITERAL = "\"\"\".*?(?:\"\"\"|\\z)|" + OPEN_STRING + "\"?|'(?:[^'\\\\\n]++|\\\\.)*+'?";
-    private static final Pattern TOKEN = Pattern.compile(COMMENT + "|" + LITERAL + "|[(){}\\[\\],=]", Pattern.DOTALL);
+    private static final Pattern TOKEN = Pattern.compile(COMMENT + "|" + LITERAL + "|[(){}\\[\\],]", Pattern.DOTALL);
 
     /** The call of which the place is directly in an argument, if there is one. */
     static Optional<CallSite> around(String code, int place) {
@@ -59,18 +59,6 @@ record CallSite(String head, List<String> arguments, int index) {
                 .filter(token -> token.end() == code.length() && token.group().matches(OPEN_STRING))
                 .map(token -> token.group().substring(1))
                 .findFirst();
-    }
-
-    /** Whether a statement has an equals sign outside its brackets and literals. */
-    static boolean assigns(String statement) {
-        int depth = 0;
-        for (MatchResult token : TOKEN.matcher(statement).results().toList()) {
-            char sign = statement.charAt(token.start());
-            if ("({[".indexOf(sign) >= 0) depth++;
-            else if (")}]".indexOf(sign) >= 0) depth--;
-            else if (sign == '=' && depth == 0) return true;
-        }
-        return false;
     }
 
     /** The name of the method, or of the class whose constructor is called. */

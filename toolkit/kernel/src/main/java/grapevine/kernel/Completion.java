@@ -1,7 +1,6 @@
 package grapevine.kernel;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -32,16 +31,10 @@ record Completion(int start, int end, List<Proposal> proposals) {
 
     /** The kinds and signatures in the form that front ends read. */
     Map<String, Object> metadata() {
-        List<Map<String, Object>> types = new ArrayList<>();
-        for (Proposal proposal : proposals) {
-            Map<String, Object> type = new LinkedHashMap<>();
-            type.put("start", start);
-            type.put("end", end);
-            type.put("text", proposal.text());
-            type.put("type", proposal.kind());
-            type.put("signature", proposal.signature());
-            types.add(type);
-        }
+        List<Map<String, ?>> types = new ArrayList<>();
+        for (Proposal one : proposals)
+            types.add(
+                    Map.of("start", start, "end", end, "text", one.text, "type", one.kind, "signature", one.signature));
         return Map.of(TYPES, types);
     }
 }

@@ -1,6 +1,7 @@
 package grapevine.kernel;
 
 import grapevine.kernel.internal.advice.CallableMethod;
+import grapevine.kernel.internal.advice.SourceText;
 import grapevine.kernel.internal.advice.TrialCompiler;
 import grapevine.kernel.internal.docs.ListedNames;
 import grapevine.kernel.internal.docs.Types;
@@ -200,8 +201,8 @@ final class Evaluator {
     private Consumer<Object> discarding(Piece piece, Consumer<Object> show) {
         if (!(show instanceof CellOutput output)) return value -> {};
         return value -> {
-            boolean kept =
-                    CallSite.assigns(piece.source()) || control.variables().hold(value);
+            boolean kept = new SourceText(piece.source()).assigns()
+                    || control.variables().hold(value);
             if (!kept) output.discarded().accept(value);
         };
     }
@@ -347,7 +348,7 @@ final class Evaluator {
     }
 
     private String why(Throwable thrown) {
-        if (thrown instanceof UserThread.Stopped stopped && stopped.leftBehind()) return stopped.getMessage();
+        if (thrown instanceof UserThread.Stopped) return thrown.getMessage();
         return thread.timedOut() ? "a statement ran longer than JJAVA_TIMEOUT allows" : "variables keep their values";
     }
 

@@ -1,6 +1,6 @@
 package grapevine.kernel;
 
-import com.google.gson.JsonArray;
+import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import grapevine.kernel.internal.jshell.Failure;
 import grapevine.kernel.internal.protocol.CellReply;
@@ -65,13 +65,8 @@ final class Expressions {
     }
 
     private static JsonObject error(Failure failure) {
-        JsonObject error = new JsonObject();
-        error.addProperty("status", "error");
-        error.addProperty("ename", failure.name());
-        error.addProperty("evalue", failure.message());
-        JsonArray lines = new JsonArray();
-        failure.wrapped().forEach(lines::add);
-        error.add("traceback", lines);
-        return error;
+        record Reply(String status, String ename, String evalue, List<String> traceback) {}
+        return (JsonObject)
+                new Gson().toJsonTree(new Reply("error", failure.name(), failure.message(), failure.wrapped()));
     }
 }

@@ -181,9 +181,7 @@ public final class GrapevineKernel extends BaseKernel
 
     /** Starts the evaluator; until that is done, {@link #evaluator()} waits. */
     void start(Settings settings) {
-        Thread warming = new Thread(GrapevineKernel::warmUp, "warm-up");
-        warming.setDaemon(true);
-        warming.start();
+        Thread.ofPlatform().daemon().name("warm-up").start(GrapevineKernel::warmUp);
         try {
             Evaluator created = new Evaluator(settings);
             evaluator.complete(created);
@@ -330,7 +328,7 @@ public final class GrapevineKernel extends BaseKernel
 
     @Override
     public List<HelpLink> getHelpLinks() {
-        return List.of(new HelpLink("Java API", "https://docs.oracle.com/en/java/javase/17/docs/api/index.html"));
+        return List.of(new HelpLink("Java API", "https://docs.oracle.com/en/java/javase/25/docs/api/index.html"));
     }
 
     /** Prints the exception that ended one of the user's threads, unless its cell was interrupted. */

@@ -33,9 +33,7 @@ final class Main {
         kernel.onStartup(); // libraries that are written for JJava find it by BaseKernel.notebookKernel()
         Thread.setDefaultUncaughtExceptionHandler(kernel::uncaught);
         Settings settings = Settings.of(System.getenv());
-        Thread start = new Thread(() -> kernel.start(settings), "start");
-        start.setDaemon(true);
-        start.start();
+        Thread.ofPlatform().daemon().name("start").start(() -> kernel.start(settings));
         KernelConnectionProperties address = KernelConnectionProperties.parse(Files.readString(Path.of(args[0])));
         if (!"tcp".equals(address.getTransport()))
             refuse("the kernel needs the transport tcp, got " + address.getTransport()

@@ -164,8 +164,6 @@ public final class MavenResolver implements BiFunction<List<String>, List<String
     }
 
     private static Throwable root(Throwable e) {
-        Throwable root = e;
-        while (root.getCause() != null && root.getCause() != root) root = root.getCause();
-        return root;
+        return e.getCause() == null ? e : root(e.getCause());
     }
 }

@@ -24,9 +24,7 @@ final class Parent {
     static void watch(Map<String, String> env) {
         OptionalLong pid = watched(env, System.getProperty("os.name"), currentParent());
         if (pid.isEmpty()) return;
-        Thread thread = new Thread(new Parent(pid.getAsLong())::watch, "parent");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().daemon().name("parent").start(new Parent(pid.getAsLong())::watch);
     }
 
     /** On Windows, Jupyter puts a handle into the variable, not a process number: there the direct parent is watched. */

@@ -1,5 +1,7 @@
 package grapevine.kernel;
 
+import grapevine.kernel.internal.advice.SourceText;
+
 /**
  * One statement or declaration of a cell.
  *
@@ -20,17 +22,8 @@ record Piece(String label, String cell, int start, int end, String source) {
     Place at(int offset) {
         int position = Math.min(cell.length(), start + Math.max(0, offset));
         int lineStart = cell.lastIndexOf('\n', position - 1) + 1;
-        int line = (int) cell.substring(0, lineStart)
-                        .chars()
-                        .filter(c -> c == '\n')
-                        .count()
-                + 1;
-        return new Place(label, line, position - lineStart, text(lineStart));
-    }
-
-    private String text(int lineStart) {
-        int lineEnd = cell.indexOf('\n', lineStart);
-        return cell.substring(lineStart, lineEnd < 0 ? cell.length() : lineEnd);
+        String text = cell.substring(lineStart, MagicLine.lineEnd(cell, lineStart));
+        return new Place(label, SourceText.line(cell, lineStart) + 1, position - lineStart, text);
     }
 
     /**

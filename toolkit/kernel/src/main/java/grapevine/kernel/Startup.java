@@ -8,7 +8,6 @@ import java.io.UncheckedIOException;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +48,7 @@ final class Startup {
         for (String name : FallbackImports.PACKAGES)
             imports.append("import ").append(name).append(".*;\n");
         run("default imports", imports.toString(), failures);
-        for (URL url : resources()) run(url.toString(), read(url), failures);
+        for (URL url : evaluator.loader().resources(IMPORTS).toList()) run(url.toString(), read(url), failures);
         if (settings.extensions()) install(failures);
         for (Settings.Script script : settings.startup()) run(script.name(), script.code(), failures);
         return failures;
@@ -94,14 +93,6 @@ final class Startup {
         LOG.warn(what, e);
         String message = what + ": " + e;
         return new Failure(e.getClass().getSimpleName(), message, List.of(message));
-    }
-
-    private List<URL> resources() {
-        try {
-            return Collections.list(evaluator.loader().getResources(IMPORTS));
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot search the class path for " + IMPORTS, e);
-        }
     }
 
     private static String read(URL url) {

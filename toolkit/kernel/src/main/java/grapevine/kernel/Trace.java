@@ -91,7 +91,10 @@ final class Trace {
         }
         List<String> lines = counted(all);
         int more = lines.size() - LINES;
-        return more <= 0 ? lines : appended(lines.subList(0, LINES), "    ... " + more + " more lines");
+        if (more <= 0) return lines;
+        lines.subList(LINES, lines.size()).clear();
+        lines.add("    ... " + more + " more lines");
+        return lines;
     }
 
     /** Shortens a recursion to one line with the number of repetitions. */
@@ -102,12 +105,6 @@ final class Trace {
             lines.add(all.get(i) + (next - i > 1 ? " (" + (next - i) + " times)" : ""));
         }
         return lines;
-    }
-
-    private static List<String> appended(List<String> lines, String last) {
-        List<String> all = new ArrayList<>(lines);
-        all.add(last);
-        return all;
     }
 
     /** The frames down to the outermost one of a cell, or all if there is none. */

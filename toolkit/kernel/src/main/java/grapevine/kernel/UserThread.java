@@ -150,7 +150,7 @@ final class UserThread {
     /**
      * Runs the code on the user's thread and waits for it.
      *
-     * @throws Stopped if the code was stopped, or left behind, after an interrupt
+     * @throws Stopped if the code was left behind after an interrupt
      * @throws Throwable what the code throws
      */
     <T> T call(Callable<T> code) throws Throwable {
@@ -242,8 +242,8 @@ final class UserThread {
     private <T> T stop(Outcome<T> outcome) throws Throwable {
         Thread thread = retire();
         StackTraceElement[] place = thread.getStackTrace();
-        if (outcome.isValue()) return outcome.get();
-        throw new Stopped(thread.isAlive(), place);
+        if (outcome.isKnown()) return outcome.get();
+        throw new Stopped(place);
     }
 
     /** Gives up the thread: one that had to be stopped is never used again, even if its code has just ended. */
@@ -283,8 +283,8 @@ final class UserThread {
             return known;
         }
 
-        synchronized boolean isValue() {
-            return known && thrown == null;
+        synchronized boolean isKnown() {
+            return known;
         }
 
         synchronized T get() throws Throwable {
@@ -297,17 +297,9 @@ final class UserThread {
     static final class Stopped extends Exception {
         private static final long serialVersionUID = 1;
 
-        private final boolean leftBehind;
-
-        Stopped(boolean leftBehind, StackTraceElement[] place) {
-            super(leftBehind ? "the code could not be stopped and runs on in the background" : "the code was stopped");
-            this.leftBehind = leftBehind;
+        Stopped(StackTraceElement[] place) {
+            super("the code could not be stopped and runs on in the background");
             setStackTrace(place);
-        }
-
-        /** Whether the code is still running. */
-        boolean leftBehind() {
-            return leftBehind;
         }
     }
 }

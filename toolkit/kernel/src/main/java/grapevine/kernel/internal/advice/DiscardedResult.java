@@ -34,7 +34,7 @@ record DiscardedResult(ImmutableTypes immutable, Collection<Class<?>> shown) imp
     public boolean mayOccurIn(SourceText text) {
         if (!text.has("\\.\\s*[\\w$]+\\s*\\(")) return false;
         boolean nested = text.has("\\)\\s*;\\s*\\S|\\b(?:if|for|while|" + String.join("|", CONSUMERS) + ")\\b");
-        return nested || !(shown.contains(Object.class) || text.outline().has("="));
+        return nested || !(shown.contains(Object.class) || text.assigns());
     }
 
     @Override

@@ -10,12 +10,12 @@ import java.util.stream.Stream;
  *
  * @param mask the code with blanks for comments and only quotes for strings; a Python comment keeps its {@code #}
  */
-record SourceText(String code, String mask) {
+public record SourceText(String code, String mask) {
     private static final Pattern OPAQUE = Pattern.compile(
             "//[^\n]*+|/\\*.*?\\*/|(?<![\\w$])#[^\n]*+|\"\"\".*?\"\"\"|\"(?:[^\"\\\\\n]++|\\\\.)*+\"?|'(?:[^'\\\\\n]++|\\\\.)*+'",
             Pattern.DOTALL);
 
-    SourceText(String code) {
+    public SourceText(String code) {
         this(code, OPAQUE.matcher(code).replaceAll(found -> masked(found.group())));
     }
 
@@ -50,23 +50,19 @@ record SourceText(String code, String mask) {
     }
 
     /** 1 at an opening bracket, -1 at a closing one, otherwise 0. */
-    int nesting(int offset) {
+    private int nesting(int offset) {
         return "([{".indexOf(mask.charAt(offset)) >= 0 ? 1 : ")]}".indexOf(mask.charAt(offset)) >= 0 ? -1 : 0;
     }
 
-    /** The same code, with the insides of brackets masked too. */
-    SourceText outline() {
-        StringBuilder outline = new StringBuilder(mask);
-        int depth = 0;
-        for (int i = 0; i < mask.length(); i++) {
-            if (Math.min(depth, depth + nesting(i)) > 0) outline.setCharAt(i, '_');
-            depth += nesting(i);
-        }
-        return new SourceText(code, outline.toString());
+    /** Whether there is an equals sign outside all brackets. */
+    public boolean assigns() {
+        for (int i = 0, depth = 0; i < mask.length(); depth += nesting(i++))
+            if (depth == 0 && mask.charAt(i) == '=') return true;
+        return false;
     }
 
     /** The line of an offset, counted from 0. */
-    static int line(String code, int offset) {
+    public static int line(String code, int offset) {
         return (int)
                 code.chars().limit(Math.max(0, offset)).filter(c -> c == '\n').count();
     }

@@ -96,12 +96,7 @@ public final class TrialCompiler {
             javac = ToolProvider.getSystemJavaCompiler();
             files = new CellFileManager(javac.getStandardFileManager(null, null, null), loader);
         }
-        JavaFileObject source = new SimpleJavaFileObject(URI.create("cells:/Trial.java"), JavaFileObject.Kind.SOURCE) {
-            @Override
-            public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-                return before + code + after;
-            }
-        };
+        JavaFileObject source = SimpleJavaFileObject.forSource(URI.create("cells:/Trial.java"), before + code + after);
         DiagnosticCollector<JavaFileObject> problems = new DiagnosticCollector<>();
         try {
             files.updateClassPath();

@@ -90,7 +90,6 @@ public final class CompletionFilter {
         return suggestions.stream()
                 .filter(text -> !deprecated.getOrDefault(name(text), false))
                 .filter(text -> type.isPresent() || !isPackageOrType(text) || offersType(qualifier + "." + name(text)))
-                .filter(text -> !isPackageOrType(text) || !isPackagePrivate(qualifier + "." + name(text)))
                 .toList();
     }
 
@@ -134,15 +133,6 @@ public final class CompletionFilter {
                         ? Stream.<Executable>of(type.getConstructors())
                         : Stream.<Executable>of(type.getMethods())
                                 .filter(method -> method.getName().equals(name)));
-    }
-
-    /** JShell 17 suggests a package's records even if they are not public. */
-    private boolean isPackagePrivate(String name) {
-        try {
-            return !Modifier.isPublic(Class.forName(name, false, loader).getModifiers());
-        } catch (ClassNotFoundException | LinkageError unknown) {
-            return false;
-        }
     }
 
     /** Whether a type or package is offered by its qualified name. */

@@ -43,8 +43,13 @@ public final class LibraryApi {
 
     /** The class of a library or a cell that has this binary name. */
     public Optional<Class<?>> load(String name) {
+        return load(name, loader).filter(LibraryApi::isLibraryType);
+    }
+
+    /** Any class by its binary name; empty also if it needs a class that is missing. */
+    static Optional<Class<?>> load(String name, ClassLoader loader) {
         try {
-            return Optional.<Class<?>>of(Class.forName(name, false, loader)).filter(LibraryApi::isLibraryType);
+            return Optional.of(Class.forName(name, false, loader));
         } catch (ClassNotFoundException | LinkageError notUsable) {
             return Optional.empty();
         }

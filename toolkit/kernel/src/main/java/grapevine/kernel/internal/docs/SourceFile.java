@@ -30,8 +30,9 @@ public final class SourceFile {
 
     SourceFile(String text) {
         this.text = text;
+        JavaFileObject source = SimpleJavaFileObject.forSource(URI.create("memory:///Source.java"), text);
         JavacTask task = (JavacTask) ToolProvider.getSystemJavaCompiler()
-                .getTask(null, null, problem -> {}, List.of("-proc:none"), null, List.of(new InMemory(text)));
+                .getTask(null, null, problem -> {}, List.of("-proc:none"), null, List.of(source));
         trees = DocTrees.instance(task);
         try {
             unit = task.parse().iterator().next();
@@ -133,19 +134,5 @@ public final class SourceFile {
         int end = (int) trees.getSourcePositions().getEndPosition(unit, path.getLeaf());
         String source = start < 0 || end < start ? "" : text.substring(start, end);
         return new Declaration(comment == null ? "" : comment, parameters, source);
-    }
-
-    private static final class InMemory extends SimpleJavaFileObject {
-        private final String text;
-
-        InMemory(String text) {
-            super(URI.create("memory:///Source.java"), JavaFileObject.Kind.SOURCE);
-            this.text = text;
-        }
-
-        @Override
-        public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-            return text;
-        }
     }
 }

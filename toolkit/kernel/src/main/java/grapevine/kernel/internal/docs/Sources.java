@@ -31,11 +31,7 @@ public final class Sources {
 
     /** Finds the declaration of a type or member, trying the qualified names in order. */
     public Optional<SourceFile.Declaration> find(List<String> typeNames, Signature wanted) {
-        for (String name : typeNames) {
-            Optional<SourceFile.Declaration> found = find(name, wanted);
-            if (found.isPresent()) return found;
-        }
-        return Optional.empty();
+        return typeNames.stream().flatMap(name -> find(name, wanted).stream()).findFirst();
     }
 
     /** Finds the declaration; a method without a comment gets that of the method it overrides. */
@@ -61,17 +57,10 @@ public final class Sources {
     }
 
     /** Loads the type {@code a.b.Outer.Inner} without initializing it. */
-    private Optional<Class<?>> load(String typeName) {
-        String name = typeName;
-        while (true) {
-            try {
-                return Optional.of(Class.forName(name, false, loader));
-            } catch (ClassNotFoundException | LinkageError e) { // the last dot may be that of a nested type
-                int dot = name.lastIndexOf('.');
-                if (dot < 0) return Optional.empty();
-                name = name.substring(0, dot) + "$" + name.substring(dot + 1);
-            }
-        }
+    private Optional<Class<?>> load(String name) {
+        Optional<Class<?>> type = LibraryApi.load(name, loader);
+        int dot = name.lastIndexOf('.'); // it may be that of a nested type
+        return type.isPresent() || dot < 0 ? type : load(name.substring(0, dot) + "$" + name.substring(dot + 1));
     }
 
     private static List<Class<?>> ancestors(Class<?> type) {

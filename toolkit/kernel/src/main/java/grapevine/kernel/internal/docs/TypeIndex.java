@@ -95,11 +95,7 @@ final class TypeIndex {
     }
 
     private boolean isPublic(String name) {
-        try {
-            return Modifier.isPublic(Class.forName(name, false, loader).getModifiers());
-        } catch (ClassNotFoundException | LinkageError e) {
-            return false; // it needs a class that is missing
-        }
+        return LibraryApi.load(name, loader).stream().anyMatch(type -> Modifier.isPublic(type.getModifiers()));
     }
 
     private static NavigableMap<String, List<String>> read(List<String> entries) {

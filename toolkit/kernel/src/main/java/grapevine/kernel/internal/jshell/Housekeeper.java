@@ -46,11 +46,8 @@ public final class Housekeeper {
         running = false;
         ended++;
         notifyAll();
-        if (thread == null) {
-            thread = new Thread(this::work, "housekeeper");
-            thread.setDaemon(true);
-            thread.start();
-        }
+        if (thread == null)
+            thread = Thread.ofPlatform().daemon().name("housekeeper").start(this::work);
     }
 
     /** Gives up the reserve, so that the next cell has room to clear the variables that may have filled the heap. */

@@ -8,12 +8,7 @@ public final class Lane {
     public static final Runnable END = () -> {};
 
     private final Queue<Runnable> tasks = new ArrayDeque<>();
-    public final Thread thread = new Thread(this::work, "cells");
-
-    public Lane() {
-        thread.setDaemon(true);
-        thread.start();
-    }
+    public final Thread thread = Thread.ofPlatform().daemon().name("cells").start(this::work);
 
     /** Adds a task behind all others. Tasks must catch what they throw. */
     public synchronized void add(Runnable task) {

@@ -94,12 +94,8 @@ public final class SnippetParser {
     }
 
     private static Outline parse(String code, Form form, Pattern errors) {
-        JavaFileObject source = new SimpleJavaFileObject(URI.create("cells:/Cell.java"), JavaFileObject.Kind.SOURCE) {
-            @Override
-            public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-                return form.before + code + "\n;}}";
-            }
-        };
+        JavaFileObject source =
+                SimpleJavaFileObject.forSource(URI.create("cells:/Cell.java"), form.before + code + "\n;}}");
         JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
         DiagnosticCollector<JavaFileObject> problems = new DiagnosticCollector<>();
         try (JavaFileManager files = javac.getStandardFileManager(null, null, null)) {

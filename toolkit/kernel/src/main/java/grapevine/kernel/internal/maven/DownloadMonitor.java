@@ -59,9 +59,7 @@ public final class DownloadMonitor extends AbstractTransferListener {
      */
     public <T> T await(Supplier<T> resolution) {
         FutureTask<T> task = new FutureTask<>(resolution::get);
-        Thread thread = new Thread(task, "maven");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().daemon().name("maven").start(task);
         try {
             return result(task);
         } catch (InterruptedException e) {

@@ -1,13 +1,12 @@
 package grapevine.kernel.internal.protocol;
 
 import com.google.gson.Gson;
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import org.dflib.jjava.jupyter.channels.JupyterSocket;
 import org.dflib.jjava.jupyter.channels.ShellChannel;
 import org.dflib.jjava.jupyter.channels.ShellReplyEnvironment;
@@ -95,27 +94,19 @@ public final class CellReply extends ShellReplyEnvironment {
 
     /** Reports that the cell has run. */
     public void replyOk(int count, JsonObject expressions) {
-        JsonObject content = new JsonObject();
-        content.addProperty("status", "ok");
-        content.addProperty("execution_count", count);
-        content.add("user_expressions", expressions);
-        content.add("payload", new JsonArray());
+        Map<String, ?> content =
+                Map.of("execution_count", count, "user_expressions", expressions, "payload", List.of());
         reply(json(MessageType.EXECUTE_REPLY, content));
     }
 
     /** Tells the front end that the cell was not run because an earlier one failed. */
     void replyAborted(int count) {
-        JsonObject content = new JsonObject();
-        content.addProperty("status", "aborted");
-        content.addProperty("execution_count", count);
-        reply(json(MessageType.EXECUTE_REPLY, content));
+        reply(json(MessageType.EXECUTE_REPLY, Map.of("status", "aborted", "execution_count", count)));
     }
 
     /** Answers a request for the history. */
-    public void replyHistory(JsonElement entries) {
-        JsonObject content = new JsonObject();
-        content.add("history", entries);
-        reply(json(MessageType.HISTORY_REPLY, content));
+    public void replyHistory(List<?> entries) {
+        reply(json(MessageType.HISTORY_REPLY, Map.of("history", entries)));
     }
 
     /** Answers a request with an error; false if the library knows no reply to this type of request. */
@@ -145,7 +136,7 @@ public final class CellReply extends ShellReplyEnvironment {
     }
 
     @SuppressWarnings("unchecked") // the library sends any content as JSON, whatever the type says
-    private Message<?> json(MessageType<?> type, JsonObject content) {
+    private Message<?> json(MessageType<?> type, Object content) {
         return new Message<>(getContext(), (MessageType<Object>) type, content);
     }
 }

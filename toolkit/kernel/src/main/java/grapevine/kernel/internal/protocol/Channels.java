@@ -174,9 +174,7 @@ public final class Channels extends JupyterConnection {
 
     /** Serves a socket on its own thread. */
     private void start(String name, JupyterSocket socket, Runnable whenSomethingCame) {
-        Thread thread = new Thread(() -> serve(socket, whenSomethingCame), name);
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().daemon().name(name).start(() -> serve(socket, whenSomethingCame));
     }
 
     private void serve(JupyterSocket socket, Runnable whenSomethingCame) {

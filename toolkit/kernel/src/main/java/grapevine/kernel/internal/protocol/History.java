@@ -1,11 +1,10 @@
 package grapevine.kernel.internal.protocol;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.regex.Pattern;
 import org.dflib.jjava.jupyter.messages.request.HistoryRequest;
 
@@ -30,19 +29,8 @@ public final class History {
      */
     private record Entry(int count, String code, String result) {
 
-        JsonElement json(boolean output) {
-            JsonArray triple = new JsonArray();
-            triple.add(SESSION);
-            triple.add(count);
-            if (!output) {
-                triple.add(code);
-                return triple;
-            }
-            JsonArray pair = new JsonArray();
-            pair.add(code);
-            pair.add(result);
-            triple.add(pair);
-            return triple;
+        List<?> triple(boolean output) {
+            return List.of(SESSION, count, output ? Arrays.asList(code, result) : code);
         }
     }
 
@@ -53,16 +41,16 @@ public final class History {
     }
 
     /** Answers a request with the protocol's lists of session, count and code, oldest first. */
-    public synchronized JsonArray answer(HistoryRequest request) {
+    public synchronized List<?> answer(HistoryRequest request) {
         List<Entry> found =
                 switch (request.getAccessType()) {
                     case TAIL -> last(entries, ((HistoryRequest.Tail) request).getMaxReturnLength());
                     case RANGE -> range((HistoryRequest.Range) request);
                     case SEARCH -> search((HistoryRequest.Search) request);
                 };
-        JsonArray answer = new JsonArray();
-        for (Entry entry : found) answer.add(entry.json(request.includeOutput()));
-        return answer;
+        return found.stream()
+                .map(entry -> entry.triple(request.includeOutput()))
+                .toList();
     }
 
     /** Sessions 0 and 1 both mean this one; -1 would be the previous one. */
@@ -83,11 +71,8 @@ public final class History {
     }
 
     private static List<Entry> newestOfEachCode(List<Entry> all) {
-        Map<String, Entry> newest = new LinkedHashMap<>();
-        for (Entry entry : all) {
-            newest.remove(entry.code());
-            newest.put(entry.code(), entry);
-        }
+        SequencedMap<String, Entry> newest = new LinkedHashMap<>();
+        for (Entry entry : all) newest.putLast(entry.code(), entry);
         return List.copyOf(newest.values());
     }
 

@@ -60,9 +60,7 @@ public final class Publisher {
 
     Publisher(JupyterSocket socket) {
         this.socket = socket;
-        Thread thread = new Thread(this::work, "publisher");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().daemon().name("publisher").start(this::work);
     }
 
     /**

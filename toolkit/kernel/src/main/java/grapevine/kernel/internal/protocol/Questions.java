@@ -42,9 +42,7 @@ public final class Questions {
 
     /** Starts the thread that asks; the socket must be bound. */
     void start() {
-        Thread thread = new Thread(this::work, "stdin");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().daemon().name("stdin").start(this::work);
     }
 
     /**
