@@ -1,7 +1,6 @@
 package grapevine.charts.play;
 
 import grapevine.charts.figure.Range;
-import grapevine.charts.figure.TextWidth;
 import grapevine.charts.internal.text.Typeface;
 import grapevine.charts.internal.text.Typesetter;
 import grapevine.charts.play.Canvas.Anchor;
@@ -183,7 +182,8 @@ final class CurveDrawing {
         for (int k = marks.size() - 1; k >= 0; k--) {
             double x = x(marks.get(k).round()), top = TOP;
             String words = Labels.shortened(marks.get(k).label(), 56);
-            double width = TextWidth.of(words, 12), left = x + 4 + width <= WIDTH ? x + 4 : Math.max(0, x - 4 - width);
+            double width = 12 * Typeface.SANS.width(words),
+                    left = x + 4 + width <= WIDTH ? x + 4 : Math.max(0, x - 4 - width);
             boolean ends = left < x && left + width <= x; // at its line
             for (int row = 1; row <= LABEL_ROWS && top == TOP; row++) {
                 Rectangle2D box = new Rectangle2D.Double(left - 5, TOP - row * LINE - 3, width + 8, LINE - 1);

@@ -1,8 +1,8 @@
 package grapevine.charts.play;
 
 import grapevine.charts.figure.Range;
-import grapevine.charts.figure.TextWidth;
 import grapevine.charts.figure.Theme;
+import grapevine.charts.internal.text.Typeface;
 import grapevine.charts.play.Canvas.Anchor;
 import grapevine.charts.play.NetworkState.Client;
 import grapevine.charts.play.NetworkState.Example;
@@ -205,7 +205,7 @@ final class NetworkDrawing {
     }
 
     private void badge(String words, double x, double y, Ink ground, Ink ink) {
-        double width = TextWidth.of(words, 11) + 8;
+        double width = 11 * Typeface.SANS.width(words) + 8;
         canvas.fill(new RoundRectangle2D.Double(x - width / 2, y - 8, width, 16, 6, 6), ground);
         canvas.text(words, x, y, Anchor.MIDDLE, 11, ink);
     }
@@ -251,6 +251,6 @@ final class NetworkDrawing {
 
     private void say(double indent, String words) {
         canvas.text(words, legendEnd + indent, LEGEND, Anchor.START, 12, Ink.PALE);
-        legendEnd += indent + TextWidth.of(words, 12) + 12;
+        legendEnd += indent + 12 * Typeface.SANS.width(words) + 12;
     }
 }

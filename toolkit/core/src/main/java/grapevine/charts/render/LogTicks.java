@@ -1,8 +1,8 @@
 package grapevine.charts.render;
 
 import grapevine.charts.figure.Range;
-import grapevine.charts.figure.TextWidth;
 import grapevine.charts.figure.Theme;
+import grapevine.charts.internal.text.Typeface;
 import grapevine.charts.json.JsonNode;
 import grapevine.charts.json.ObjectNode;
 import java.math.BigDecimal;
@@ -85,7 +85,8 @@ record LogTicks(String step, String format) {
         double perDecade = length / Math.log10(ends.high() / ends.low());
         return IntStream.range(1, values.size()).allMatch(i -> {
             double low = values.get(i - 1), high = values.get(i);
-            double needed = horizontal ? TextWidth.of(label(low) + label(high), Theme.PIXELS) / 2 : Theme.PIXELS;
+            String both = (label(low) + label(high)).replaceAll("\\P{ASCII}", "0"); // plotly's exponents are wider
+            double needed = Theme.PIXELS * (horizontal ? Typeface.SANS.width(both) / 2 : 1);
             return perDecade * Math.log10(high / low) >= needed + 3;
         });
     }
