@@ -4,18 +4,28 @@ import grapevine.base.Records;
 import grapevine.charts.Band;
 import grapevine.charts.Chart;
 import grapevine.charts.Scores;
-import grapevine.charts.figure.DifferenceFigure;
+import grapevine.charts.figure.Css;
+import grapevine.charts.figure.FigureBuilder;
+import grapevine.charts.figure.JsonFigure;
+import grapevine.charts.figure.Look;
 import grapevine.charts.figure.MissingSeeds;
 import grapevine.charts.figure.Range;
+import grapevine.charts.figure.Theme;
+import grapevine.charts.json.JsonNode;
+import grapevine.charts.json.ObjectNode;
+import grapevine.core.ConfidenceInterval;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.Subject;
 import grapevine.core.measures.SeedCount;
 import grapevine.lab.claims.ClaimScores.Side;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.DoubleFunction;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /** The charts of a judgement. */
@@ -53,11 +63,15 @@ public record EvidenceCharts(Evidence evidence) {
                     + " diverged, got none; table() counts the diverged runs");
         double threshold =
                 evidence.unscaled(data.highest() ? 0 - evidence.allowedLoss(other) : evidence.allowedLoss(other));
-        Range height = DifferenceFigure.height(pairs, evidence.difference(other), threshold);
+        ConfidenceInterval mean = evidence.difference(other);
+        DoubleStream lines = DoubleStream.of(mean.low(), mean.high(), threshold);
+        Range height = Range.around(
+                        DoubleStream.concat(DoubleStream.of(pairs), lines).toArray())
+                .widened(0.05); // or the frame would hide a threshold of 0
         String seeds = pairs.length == data.seeds().size()
                 ? "seeds"
                 : SeedCount.of(pairs.length, data.seeds().size());
-        return Chart.of(DifferenceFigure.of(pairs, evidence.difference(other), threshold))
+        return Chart.of(figure(pairs, mean, threshold))
                 .x(x -> x.title(seeds + " in order")
                         .ticks(IntStream.of(1, pairs.length)
                                 .distinct()
@@ -69,5 +83,26 @@ public record EvidenceCharts(Evidence evidence) {
                 .title(new JudgementTable(evidence).finding(other))
                 .subtitle((pairs.length > 1 ? "mean and 95 % interval; " : "") + (data.highest() ? "higher" : "lower")
                         + " is better; dashed: " + (evidence.hasMargin(other) ? "the margin" : "a tie"));
+    }
+
+    /** A dot for each seed, their mean in its interval, and a dashed line that it must clear. */
+    private static JsonFigure figure(double[] pairs, ConfidenceInterval mean, double threshold) {
+        FigureBuilder plot = new FigureBuilder("", Theme.WIDTH, Theme.HEIGHT);
+        DoubleFunction<List<double[]>> level =
+                y -> List.of(new double[] {0.5, y}, new double[] {pairs.length + 0.5, y});
+        List<double[]> outline = new ArrayList<>(level.apply(mean.low()));
+        outline.addAll(level.apply(mean.high()).reversed());
+        String blue = Theme.palette(0);
+        if (Double.isFinite(mean.low()))
+            plot.silent("95 % interval", outline, blue, 0).put("fill", "toself").put("fillcolor", Css.faded(blue, 0.2));
+        plot.curve("mean", FigureBuilder.LINES, level.apply(mean.mean()), new Look(blue, "solid", "circle"), 2, 0);
+        plot.curve(
+                "threshold", FigureBuilder.LINES, level.apply(threshold), new Look(Theme.INK, "dash", "circle"), 2, 0);
+        List<double[]> dots = IntStream.range(0, pairs.length)
+                .mapToObj(k -> new double[] {k + 1, pairs[k]})
+                .toList();
+        plot.curve("seed", FigureBuilder.DOTS, dots, new Look(Theme.PALE_INK, "solid", "circle"), 0, 6);
+        for (JsonNode trace : plot.figure.path("data")) ((ObjectNode) trace).put("showlegend", false);
+        return new JsonFigure(plot.figure);
     }
 }
