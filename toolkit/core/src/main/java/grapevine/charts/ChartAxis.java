@@ -105,7 +105,7 @@ public final class ChartAxis {
                     + Words.title(figures.get(0).path("layout")) + "\" without");
         List<ObjectNode> rebinned = new ArrayList<>();
         for (ObjectNode plot : plots)
-            if (letter.equals("x") && log != null && log != isLog(plot, "x") && LogBins.exchange(plot))
+            if (letter.equals("x") && log != null && log != StillAxis.isLog(plot, "x") && LogBins.exchange(plot))
                 rebinned.add(plot);
         for (ObjectNode plot : plots) change(plot, letter);
         double[] heights = rebinned.stream()
@@ -115,15 +115,11 @@ public final class ChartAxis {
             ObjectNode axis = plot.withObject("/layout/yaxis");
             if (!axis.path("autorange").asBoolean(true) || heights.length == 0) continue;
             axis.remove("dtick");
-            (isLog(plot, "y")
+            (StillAxis.isLog(plot, "y")
                             ? Range.logarithmic(heights)
                             : new Range(0, Range.around(heights).high()))
                     .write(axis);
         }
-    }
-
-    private static boolean isLog(JsonNode figure, String letter) {
-        return figure.at("/layout/" + letter + "axis/type").asText().equals("log");
     }
 
     private void change(ObjectNode figure, String letter) {
@@ -149,7 +145,7 @@ public final class ChartAxis {
     /** Sets the range, and whether the axis is logarithmic. */
     private void scale(ObjectNode figure, JsonNode drawn, String letter) {
         ObjectNode axis = figure.withObject("/layout/" + letter + "axis");
-        boolean was = isLog(figure, letter), now = log == null ? was : log;
+        boolean was = StillAxis.isLog(figure, letter), now = log == null ? was : log;
         if (range == null && now == was) return;
         double[] numbers = StillAxis.numbers(drawn, letter);
         boolean empty = figure.path("data").isEmpty(); // a panel of a sweep in which no run ended

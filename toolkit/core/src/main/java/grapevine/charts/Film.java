@@ -22,6 +22,7 @@ import grapevine.core.Measurement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.ObjIntConsumer;
 
 /**
  * One metric of one run as a film: the graph with its clients coloured by their values, round by round, beside the
@@ -148,29 +149,28 @@ final class Film {
 
     /** The still image for a screen. */
     List<Panel> still() {
-        List<Panel> panels = graphs(WIDTH, HEIGHT);
-        int top = bottom(panels);
-        ObjectNode below = withCursors();
-        below.withObject("/layout").put("width", WIDTH).put("height", HEIGHT - top);
-        panels.add(new Panel(below, 0, top));
-        return panels;
+        return still(WIDTH, HEIGHT, (below, rest) -> below.withObject("/layout")
+                .put("width", WIDTH)
+                .put("height", rest));
     }
 
     /** The still image on a page of so many pixels. */
     List<Panel> still(int width, int height) {
-        List<Panel> panels = graphs(width, height);
-        int top = bottom(panels);
-        ObjectNode below = withCursors();
-        Sized.fit(below, width, Math.max(height / 2, height - top));
-        panels.add(new Panel(below, 0, top));
-        return panels;
+        return still(width, height, (below, rest) -> Sized.fit(below, width, Math.max(height / 2, rest)));
     }
 
-    private static int bottom(List<Panel> panels) {
-        return panels.stream()
-                .mapToInt(panel -> PageLayout.height(panel.figure()))
-                .max()
-                .orElseThrow();
+    /** The graphs, and below them the curves, with a line at the round of each graph. */
+    private List<Panel> still(int width, int height, ObjIntConsumer<ObjectNode> fit) {
+        List<Panel> panels = graphs(width, height);
+        int top = 0;
+        for (Panel panel : panels) top = Math.max(top, PageLayout.height(panel.figure()));
+        ObjectNode below = lines.deepCopy();
+        if (frames.size() > 1)
+            for (Measurement row : Thinned.evenly(frames, STILLS))
+                below.withArray("/data").insert(0, cursor(row));
+        fit.accept(below, height - top);
+        panels.add(new Panel(below, 0, top));
+        return panels;
     }
 
     /** The graph at some rounds, side by side at the top of a page. */
@@ -188,14 +188,5 @@ final class Film {
             panels.add(new Panel(small, panels.size() * across, 0));
         }
         return panels;
-    }
-
-    /** The curves, with a line at each round whose graph the still image shows. */
-    private ObjectNode withCursors() {
-        ObjectNode below = lines.deepCopy();
-        if (frames.size() > 1)
-            for (Measurement row : Thinned.evenly(frames, STILLS))
-                below.withArray("/data").insert(0, cursor(row));
-        return below;
     }
 }

@@ -54,13 +54,8 @@ public final class HeatMap {
      * @param cells a row for each value of the first; NaN if there is no number
      * @param metric the metric; if it usually spreads over decades, so do the shades
      * @param runs the measurements; the title says what all of them share
+     * @param all the cells of all maps that share the shades
      */
-    public static Chart of(
-            Parameter down, Parameter across, double[][] cells, String metric, Collection<History> runs) {
-        return of(down, across, cells, metric, runs, cells);
-    }
-
-    /** One of several maps, whose shades span the numbers of all. */
     static Chart of(
             Parameter down,
             Parameter across,

@@ -136,10 +136,8 @@ public final class Live {
         finished = true;
         String line = line(round, note, clock.getAsLong());
         Supplier<Chart> last = rounds == UNKNOWN || round < rounds ? () -> unlessOnlyStart(chart.get()) : chart;
-        Thread drawing = new Thread(() -> screen.end(line, last), "last chart");
-        drawing.setDaemon(true);
-        if (Thread.currentThread().isInterrupted()) drawing.start();
-        else drawing.run();
+        if (!Thread.currentThread().isInterrupted()) screen.end(line, last);
+        else Thread.ofPlatform().daemon().name("last chart").start(() -> screen.end(line, last));
     }
 
     /** The chart, or null if all its points lie at the start of the horizontal axis. */

@@ -11,8 +11,6 @@ import grapevine.charts.json.JsonNode;
 import grapevine.charts.json.ObjectNode;
 import grapevine.charts.tidy.PlotKind;
 import grapevine.core.History;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -39,10 +37,8 @@ public final class Ranks {
     public static Chart of(
             String title, String paper, List<String> left, List<String> right, Map<String, History> runs) {
         FigureBuilder plot = new FigureBuilder(title, runs.values(), Math.max(260, 130 + 40 * left.size()));
-        List<String> upwards = new ArrayList<>(left);
-        Collections.reverse(upwards);
-        PlotPanel panel =
-                new PlotPanel(plot, PlotAxis.names("", List.of(paper, "here")), PlotAxis.names("", upwards), false);
+        PlotPanel panel = new PlotPanel(
+                plot, PlotAxis.names("", List.of(paper, "here")), PlotAxis.names("", left.reversed()), false);
         Map<String, Look> looks = Look.byName(runs);
         for (String name : MissingSeeds.shown(runs).keySet()) {
             List<Series.Point> line =

@@ -10,7 +10,6 @@ import grapevine.core.Measurement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.List;
 
 /** A curve of means, with the numbers behind each mean: those of all clients, or of all seeds. */
@@ -151,8 +150,7 @@ record Series(String name, Look look, List<Point> points) {
             outline.add(new double[] {point.x, ends[1]});
             lower.add(new double[] {point.x, height.floor(ends[0])});
         }
-        Collections.reverse(lower);
-        outline.addAll(lower);
+        outline.addAll(lower.reversed());
         return outline;
     }
 

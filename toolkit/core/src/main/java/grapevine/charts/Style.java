@@ -46,28 +46,11 @@ public final class Style {
     private static final double PIXELS = Theme.PIXELS / 8.0; // per point
     private static final int LARGEST = 20, LARGEST_FONT = 72; // points
 
-    /** The names of matplotlib, each followed by that of plotly. */
-    private static final List<String> DASHES = List.of(
-            "-", "solid", "--", "dash", ":", "dot", "-.", "dashdot", "solid", "solid", "dashed", "dash", "dotted",
-            "dot", "dashdot", "dashdot");
-
-    private static final List<String> MARKERS = List.of(
-            "o",
-            "circle",
-            "s",
-            "square",
-            "D",
-            "diamond",
-            "^",
-            "triangle-up",
-            "v",
-            "triangle-down",
-            "+",
-            "cross",
-            "x",
-            "x",
-            "",
-            "");
+    /** The names of matplotlib, and at the same positions those of plotly. */
+    private static final List<String> DASHES = List.of("-", "--", ":", "-.", "solid", "dashed", "dotted", "dashdot"),
+            PLOTLY_DASHES = List.of("solid", "dash", "dot", "dashdot", "solid", "dash", "dot", "dashdot"),
+            MARKERS = List.of("o", "s", "D", "^", "v", "+", "x", ""),
+            PLOTLY_MARKERS = List.of("circle", "square", "diamond", "triangle-up", "triangle-down", "cross", "x", "");
 
     /** The rules for curves apply in this order. */
     private enum Scope {
@@ -173,13 +156,13 @@ public final class Style {
 
     /** The dashes of all curves: {@code "-"}, {@code "--"}, {@code ":"} or {@code "-."}. */
     public Style lineStyle(String dashes) {
-        String dash = translated("lineStyle", DASHES, dashes);
+        String dash = translated("lineStyle", DASHES, PLOTLY_DASHES, dashes);
         return withAll(call("lineStyle", dashes), curve -> curve.dash(dash));
     }
 
     /** The dashes of one curve. */
     public Style lineStyle(String curve, String dashes) {
-        String dash = translated("lineStyle", DASHES, dashes);
+        String dash = translated("lineStyle", DASHES, PLOTLY_DASHES, dashes);
         return with("lineStyle", curve, dashes, named -> named.dash(dash));
     }
 
@@ -188,13 +171,13 @@ public final class Style {
      * markers, and dots without a line keep theirs.
      */
     public Style marker(String shape) {
-        String symbol = translated("marker", MARKERS, shape);
+        String symbol = translated("marker", MARKERS, PLOTLY_MARKERS, shape);
         return withAll(call("marker", shape), curve -> curve.marker(symbol));
     }
 
     /** The marker of one curve. */
     public Style marker(String curve, String shape) {
-        String symbol = translated("marker", MARKERS, shape);
+        String symbol = translated("marker", MARKERS, PLOTLY_MARKERS, shape);
         return with("marker", curve, shape, named -> named.marker(symbol));
     }
 
@@ -211,14 +194,10 @@ public final class Style {
         return PIXELS * points;
     }
 
-    private static String translated(String call, List<String> pairs, String name) {
-        List<String> known = new ArrayList<>();
-        for (int i = 0; i < pairs.size(); i += 2) {
-            if (pairs.get(i).equals(name)) return pairs.get(i + 1);
-            known.add(typed(pairs.get(i)));
-        }
-        throw new IllegalArgumentException(
-                call + "(...) needs one of " + String.join(", ", known) + ", got " + typed(name));
+    private static String translated(String call, List<String> names, List<String> plotly, String name) {
+        String known = names.stream().map(Style::typed).collect(Collectors.joining(", "));
+        require(name != null && names.contains(name), call + "(...) needs one of " + known + ", got " + typed(name));
+        return plotly.get(names.indexOf(name));
     }
 
     private Style with(String method, String curve, Object value, Consumer<NamedCurve> change) {

@@ -8,12 +8,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class HeatMapTest {
+    private static final double[][] CELLS = {{0.11, 0.12, 0.13}, {0.21, 0.22, 0.23}};
     private static final Chart MAP = HeatMap.of(
             new HeatMap.Parameter("p", List.of("0.5", "1.0")),
             new HeatMap.Parameter("gamma", List.of("0.1", "0.3", "1.0")),
-            new double[][] {{0.11, 0.12, 0.13}, {0.21, 0.22, 0.23}},
+            CELLS,
             "accuracy",
-            List.of());
+            List.of(),
+            CELLS);
 
     @Test
     void aStarStandsAtTheCellOfBothValues() {

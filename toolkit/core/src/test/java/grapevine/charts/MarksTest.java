@@ -185,7 +185,7 @@ class MarksTest {
                         at(0.75, 0.5, "7 examples: confidence 0.75, accuracy 0.5")),
                 of(
                         "logarithmic heat map",
-                        HeatMap.of(methods, graphs, cells, "consensusDistance", List.of()),
+                        HeatMap.of(methods, graphs, cells, "consensusDistance", List.of(), cells),
                         at(1, 0, "star<br>a<br>0.001")),
                 of(
                         "relative heat map",

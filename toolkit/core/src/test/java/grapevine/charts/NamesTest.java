@@ -31,13 +31,14 @@ class NamesTest {
         Map<String, History> runs = Map.of(name, history);
         HeatMap.Parameter names = new HeatMap.Parameter(name, List.of(name));
         double[] x = {1, 2};
+        double[][] cells = {{1}};
         return List.of(
                 Curves.of(Map.of(name, history), name, "rounds"),
                 Chart.row(Curves.of(runs, name, "rounds").legend(Legend.BELOW)),
                 Trajectories.of(history, name, 2),
                 Trajectories.film(history, name, PAIR),
                 Scores.of(List.of(name, "other"), Map.of(name, runs), name, Band.RANGE),
-                HeatMap.of(names, names, new double[][] {{1}}, name, runs.values()),
+                HeatMap.of(names, names, cells, name, runs.values(), cells),
                 Ranks.of(name, name, List.of(name), List.of(name), runs),
                 Chart.of(LabelsChart.of(new int[][] {{1}}, List.of(name))),
                 Reliability.of(name, new int[] {1, 2}, x, x),

@@ -83,7 +83,8 @@ class ScoresTest {
                 new HeatMap.Parameter("gamma", List.of("0.1", "0.3")),
                 cells,
                 "accuracy",
-                List.of()));
+                List.of(),
+                cells));
         assertEquals("[[0.5,0.5],[null,0.25]]", json.at("/data/0/z").toString());
         assertEquals(
                 List.of("0.500", "0.500", "–", "0.250"),

@@ -145,7 +145,8 @@ class WholeTextTest {
                         new HeatMap.Parameter("", columns),
                         cells,
                         "accuracy",
-                        List.of());
+                        List.of(),
+                        cells);
             }
             Map<String, History> runs = new LinkedHashMap<>();
             curves.forEach(name -> runs.put(name, history(unit)));

@@ -27,7 +27,7 @@ public final class HiddenValues {
 
     /** The figure as it is drawn; the same one if its axes show everything. */
     public static ObjectNode noted(ObjectNode original) {
-        boolean limited = AXES.stream().anyMatch(id -> isLog(original, id) || isChosen(original, id));
+        boolean limited = AXES.stream().anyMatch(id -> StillAxis.isLog(original, id) || isChosen(original, id));
         if (!limited
                 && infinities(original) == 0
                 && original.findValues(FigureBuilder.SPANS).isEmpty()) return original;
@@ -54,7 +54,7 @@ public final class HiddenValues {
 
     private void change(List<String> withZeros) {
         for (String id : AXES) {
-            if (!isLog(figure, id)) continue;
+            if (!StillAxis.isLog(figure, id)) continue;
             ObjectNode axis = (ObjectNode) StillAxis.settings(figure, id);
             Range ends = StillAxis.range(Shapes.of(figure), id);
             if (LogGaps.isFactor(figure, id)
@@ -131,10 +131,6 @@ public final class HiddenValues {
                 .mapToInt(
                         trace -> trace.path("meta").path(FigureBuilder.INFINITE).asInt())
                 .sum();
-    }
-
-    private static boolean isLog(JsonNode figure, String id) {
-        return StillAxis.settings(figure, id).path("type").asText().equals("log");
     }
 
     private static boolean isChosen(JsonNode figure, String id) {

@@ -71,14 +71,12 @@ public final class Png {
         for (int i = 0; i < palette.getMapSize(); i++)
             colors.put((byte) palette.getRed(i)).put((byte) palette.getGreen(i)).put((byte) palette.getBlue(i));
         ByteArrayOutputStream deflated = new ByteArrayOutputStream();
-        Deflater deflater = new Deflater(level);
-        try (OutputStream rows = new DeflaterOutputStream(deflated, deflater)) {
+        try (Deflater deflater = new Deflater(level);
+                OutputStream rows = new DeflaterOutputStream(deflated, deflater)) {
             for (int y = 0; y < height; y++) {
                 rows.write(0); // no filter
                 rows.write((byte[]) image.getRaster().getDataElements(0, y, width, 1, null));
             }
-        } finally {
-            deflater.end();
         }
         png.write(SIGNATURE);
         png.write(chunk("IHDR", header.array()));

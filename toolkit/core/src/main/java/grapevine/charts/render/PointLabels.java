@@ -9,7 +9,6 @@ import java.awt.geom.Point2D;
 import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Puts the labels of dots where they cover no dot, line or other label. A label without such a place is left out. */
 public final class PointLabels {
@@ -39,17 +38,12 @@ public final class PointLabels {
     };
 
     private final Occupied occupied;
-    private final List<String> logarithmic;
     private final List<String> missing = new ArrayList<>();
     private final ObjectNode figure;
 
     private PointLabels(JsonNode original) {
         occupied = new Occupied(original);
         figure = (ObjectNode) original.deepCopy();
-        logarithmic = Stream.of("x", "y")
-                .filter(letter ->
-                        figure.at("/layout/" + letter + "axis/type").asText().equals("log"))
-                .toList();
         if (occupied.page.legend().place() == LegendBox.Place.INSIDE)
             occupied.texts.add(occupied.page.legend().inside(occupied.page.plot()));
         ArrayNode notes = figure.withObject("/layout").putArray("annotations");
@@ -112,7 +106,8 @@ public final class PointLabels {
         double radius = note.remove(RADIUS).asDouble(),
                 side = note.remove(ABOVE).asBoolean() ? 1 : -1;
         boolean mayCross = !note.remove(CROSS).isMissingNode();
-        for (String letter : logarithmic) { // plotly places a text by its logarithm
+        for (String letter : List.of("x", "y")) {
+            if (!StillAxis.isLog(figure, letter)) continue; // there, plotly places a text by its logarithm
             double value = note.path(letter).asDouble();
             note.put(VALUE + letter, value).put(letter, Math.log10(value));
         }

@@ -21,6 +21,10 @@ public final class StillAxis {
         return figure.at("/layout/" + id.charAt(0) + "axis" + id.substring(1));
     }
 
+    public static boolean isLog(JsonNode figure, String id) {
+        return settings(figure, id).path("type").asText().equals("log");
+    }
+
     public static boolean isReversed(JsonNode figure, String id) {
         JsonNode settings = settings(figure, id);
         return settings.path("autorange").asText().equals("reversed")
@@ -74,8 +78,8 @@ public final class StillAxis {
 
     /** The ends of an axis: its own, or those of its names or numbers. */
     public static Range range(JsonNode figure, String id) {
-        JsonNode settings = settings(figure, id), range = settings.path("range");
-        boolean log = settings.path("type").asText().equals("log");
+        JsonNode range = settings(figure, id).path("range");
+        boolean log = isLog(figure, id);
         double from = range.path(0).asDouble(), to = range.path(1).asDouble();
         double low = Math.min(from, to), high = Math.max(from, to);
         if (low < high)

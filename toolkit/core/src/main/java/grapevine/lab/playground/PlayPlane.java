@@ -72,14 +72,9 @@ final class PlayPlane {
                 .distinct()
                 .limit(Math.min(EXAMPLES, share.length))
                 .map(k -> share[k])
-                .mapToObj(
-                        k -> new Example(share(across, features[2 * k]), 1 - share(up, features[2 * k + 1]), labels[k]))
+                .mapToObj(k -> new Example(across.share(features[2 * k]), 1 - up.share(features[2 * k + 1]), labels[k]))
                 .filter(example -> Math.abs(example.x() - 0.5) < 0.49 && Math.abs(example.y() - 0.5) < 0.49)
                 .toList();
-    }
-
-    private static double share(Range range, double value) {
-        return (value - range.low()) / (range.high() - range.low());
     }
 
     List<String> classes() {
