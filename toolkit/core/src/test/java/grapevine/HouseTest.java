@@ -366,7 +366,6 @@ class HouseTest {
                         "grapevine.graph..",
                         "tech.tablesaw..",
                         "ai.djl.ndarray..",
-                        "org.jfree..",
                         "org.scilab.forge.jlatexmath..",
                         "org.apache.batik..",
                         "org.apache.fontbox..",
