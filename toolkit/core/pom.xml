@@ -86,6 +86,11 @@
       <version>1.5.3</version>
     </dependency>
     <dependency>
+      <groupId>org.jfree</groupId>
+      <artifactId>jfreechart</artifactId>
+      <version>1.5.6</version>
+    </dependency>
+    <dependency>
       <!-- Charts as PDF. -->
       <groupId>de.rototor.pdfbox</groupId>
       <artifactId>graphics2d</artifactId>

@@ -366,6 +366,7 @@ class HouseTest {
                         "grapevine.graph..",
                         "tech.tablesaw..",
                         "ai.djl.ndarray..",
+                        "org.jfree..",
                         "org.scilab.forge.jlatexmath..",
                         "org.apache.batik..",
                         "org.apache.fontbox..",

@@ -8,24 +8,31 @@ import grapevine.charts.json.JsonNode;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.awt.Graphics2D;
-import java.awt.Polygon;
+import java.awt.Paint;
 import java.awt.Shape;
 import java.awt.geom.AffineTransform;
-import java.awt.geom.Area;
 import java.awt.geom.Ellipse2D;
 import java.awt.geom.Line2D;
-import java.awt.geom.Path2D;
 import java.awt.geom.Rectangle2D;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.DoubleStream;
+import org.jfree.chart.annotations.XYBoxAnnotation;
+import org.jfree.chart.annotations.XYPolygonAnnotation;
+import org.jfree.chart.axis.NumberAxis;
+import org.jfree.chart.axis.ValueAxis;
+import org.jfree.chart.plot.DatasetRenderingOrder;
+import org.jfree.chart.plot.XYPlot;
+import org.jfree.chart.renderer.xy.XYLineAndShapeRenderer;
+import org.jfree.chart.ui.Layer;
+import org.jfree.chart.ui.RectangleInsets;
+import org.jfree.chart.util.ShapeUtils;
+import org.jfree.data.xy.DefaultXYDataset;
 
-/** Draws the areas, lines, dots and cells of a figure. */
+/** Draws the traces of a figure with JFreeChart. */
 final class StillTraces {
 
     private static final float USUAL_WIDTH = 2.2f; // dashes of thicker lines are longer
-    private static final double FAR = 1e4; // lengths of an axis; a PDF cannot hold every double
     private static final Map<String, float[]> DASHES = Map.of(
             "dash", new float[] {9, 6},
             "dot", new float[] {2, 4},
@@ -33,50 +40,56 @@ final class StillTraces {
             "longdash", new float[] {18, 5},
             "longdashdot", new float[] {18, 4, 2, 4});
 
-    private final Graphics2D graphics;
+    private final XYPlot plot = new XYPlot();
     private final JsonNode figure;
     private final Rectangle2D area;
     private int thinned; // traces so far that show only some of their dots
 
-    private StillTraces(Graphics2D graphics, JsonNode figure, Rectangle2D area) {
-        this.graphics = graphics;
+    private StillTraces(JsonNode figure, Rectangle2D area) {
         this.area = area;
         this.figure = figure;
     }
 
     /** Fills an area of the page with a figure whose bars and boxes are {@link Shapes}. */
     static void draw(Graphics2D graphics, JsonNode figure, Rectangle2D area) {
-        StillTraces still = new StillTraces(graphics, figure, area);
-        List<JsonNode> traces = StillAxis.traces(figure, "x");
-        Shape whole = graphics.getClip();
-        graphics.clip(area);
-        for (JsonNode trace : traces)
-            if (trace.has("z")) still.cells(trace);
-            else if (isFilled(trace)) still.fill(trace);
-        for (JsonNode trace : traces) if (!trace.has("z")) still.scatter(trace);
-        graphics.setClip(whole);
+        StillTraces traces = new StillTraces(figure, area);
+        XYPlot plot = traces.plot;
+        plot.setDomainAxis(unitAxis(figure, "x"));
+        plot.setRangeAxis(unitAxis(figure, "y"));
+        plot.setRangeAxis(1, unitAxis(figure, "y2"));
+        plot.setInsets(RectangleInsets.ZERO_INSETS);
+        plot.setAxisOffset(RectangleInsets.ZERO_INSETS);
+        plot.setBackgroundPaint(null);
+        plot.setOutlineVisible(false);
+        plot.setDomainGridlinesVisible(false);
+        plot.setRangeGridlinesVisible(false);
+        plot.setDatasetRenderingOrder(DatasetRenderingOrder.FORWARD);
+        for (JsonNode trace : StillAxis.traces(figure, "x"))
+            if (trace.path("type").asText().equals("heatmap")) traces.cells(trace);
+            else traces.scatter(trace);
+        plot.draw(graphics, (Rectangle2D) area.clone(), null, null, null);
+    }
+
+    /** JFreeChart gets positions from 0 to 1, since it fails or hangs on very large and very small numbers. */
+    private static ValueAxis unitAxis(JsonNode figure, String id) {
+        ValueAxis axis = new NumberAxis();
+        axis.setRange(0, 1);
+        axis.setInverted(StillAxis.isReversed(figure, id));
+        axis.setVisible(false);
+        return axis;
     }
 
     /** The positions of numbers on an axis. What a logarithmic one cannot show is a gap in a line, and its lower end in an area. */
-    private double[] pixels(String id, double[] numbers, boolean filled) {
-        boolean across = id.equals("x");
-        double start = across ? area.getX() : area.getY(), length = across ? area.getWidth() : area.getHeight();
-        boolean rises = across != StillAxis.isReversed(figure, id);
-        Range ends = StillAxis.range(figure, id, length);
+    private double[] shares(String id, double[] numbers, boolean filled) {
+        Range ends = StillAxis.range(figure, id, id.equals("x") ? area.getWidth() : area.getHeight());
         return Arrays.stream(numbers)
                 .map(number -> ends.log() && number <= 0 ? (filled ? 0 : Double.NaN) : ends.share(number))
-                .map(share -> start + length * Math.clamp(rises ? share : 1 - share, -FAR, FAR))
                 .toArray();
-    }
-
-    private double[] pixels(JsonNode trace, String letter) {
-        String id = trace.path(letter + "axis").asText(letter);
-        return pixels(id, StillAxis.places(figure, trace, letter), isFilled(trace));
     }
 
     /** Where each of so many cells along an axis begins, and where the last ends. */
     private double[] edges(String id, int cells) {
-        return pixels(
+        return shares(
                 id,
                 DoubleStream.iterate(-0.5, edge -> edge + 1).limit(cells + 1L).toArray(),
                 true);
@@ -88,70 +101,39 @@ final class StillTraces {
         double[]
                 across = edges("x", rows.stream().mapToInt(JsonNode::size).max().orElse(0)),
                 up = edges("y", rows.size());
-        graphics.setStroke(new BasicStroke(1)); // no white lines between cells
+        int lower = plot.getRangeAxis().isInverted() ? 1 : 0;
         for (int y = 0; y < rows.size(); y++)
             for (int x = 0; x < rows.path(y).size(); x++) {
                 JsonNode number = rows.path(y).path(x);
                 if (!number.isNumber()) continue;
-                Rectangle2D cell = new Rectangle2D.Double();
-                cell.setFrameFromDiagonal(across[x], up[y], across[x + 1], up[y + 1]);
-                graphics.setColor(scale.color(number.asDouble()));
-                graphics.fill(cell);
-                graphics.draw(cell);
+                Color color = scale.color(number.asDouble());
+                BasicStroke rim = new BasicStroke(1); // no white lines between cells
+                plot.addAnnotation(new XYBoxAnnotation(
+                        across[x], up[y + lower], across[x + 1], up[y + 1 - lower], rim, color, color));
             }
     }
 
-    private void fill(JsonNode trace) {
-        graphics.setColor(fillColor(trace));
-        graphics.fill(path(pixels(trace, "x"), pixels(trace, "y"), true));
-    }
-
     private void scatter(JsonNode trace) {
-        double[] x = pixels(trace, "x"), y = pixels(trace, "y");
-        double shift = trace.path("meta").path(FigureBuilder.SHIFT).asDouble();
+        int axis = trace.path("yaxis").asText().equals("y2") ? 1 : 0, index = plot.getDatasetCount();
+        boolean filled = isFilled(trace);
+        double[] x = shares("x", StillAxis.places(figure, trace, "x"), filled),
+                y = shares(axis == 0 ? "y" : "y2", StillAxis.places(figure, trace, "y"), filled);
+        XYLineAndShapeRenderer renderer = renderer(trace, x.length);
+        double shift = trace.path("meta").path(FigureBuilder.SHIFT).asDouble() / area.getWidth();
         Arrays.setAll(x, i -> x[i] + shift); // so that error bars at one number stand side by side
-        graphics.setColor(lineColor(trace));
-        graphics.setStroke(stroke(trace));
-        if (hasLine(trace)) graphics.draw(path(x, y, false));
-        if (hasDots(trace)) dots(trace, x, y);
-    }
-
-    /** Joins points. A missing x or y interrupts a line, but only a missing x ends an area. */
-    private static Path2D path(double[] x, double[] y, boolean filled) {
-        Path2D path = new Path2D.Double();
-        boolean joined = false;
-        for (int i = 0; i < x.length; i++) {
-            boolean known = !Double.isNaN(x[i] + y[i]);
-            if (known && joined) path.lineTo(x[i], y[i]);
-            else if (known) path.moveTo(x[i], y[i]);
-            joined = known || (joined && filled && !Double.isNaN(x[i]));
+        DoubleStream.Builder corners = DoubleStream.builder();
+        for (int i = 0; i <= x.length && filled; i++) {
+            if (i < x.length && Double.isFinite(x[i] + y[i])) corners.add(x[i]).add(y[i]);
+            if (i < x.length && !Double.isNaN(x[i])) continue;
+            renderer.addAnnotation(
+                    new XYPolygonAnnotation(corners.build().toArray(), null, null, fillColor(trace)), Layer.BACKGROUND);
+            corners = DoubleStream.builder();
         }
-        return path;
-    }
-
-    /** Draws dots that may differ in size and colour. Of many dots, it shows those that plotly shows. */
-    private void dots(JsonNode trace, double[] x, double[] y) {
-        JsonNode marker = trace.path("marker");
-        int most = marker.path("maxdisplayed").asInt();
-        int step = most > 0 ? Math.max(1, Math.ceilDiv(x.length, most)) : 1;
-        long shift = Math.round(thinned * step / 3.0 + Math.floor(thinned / 3.0) * step / 7.1);
-        if (most > 0) thinned++;
-        StillScale scale = new StillScale(marker, "c");
-        graphics.setStroke(new BasicStroke((float) marker.at("/line/width").asDouble(1)));
-        for (int i = Math.floorMod(-shift, step); i < x.length; i += step) {
-            if (Double.isNaN(x[i] + y[i])) continue;
-            Shape dot = dot(marker, each(marker.path("size"), i).asDouble(6), x[i], y[i]);
-            if (!dot.intersects(area)) continue;
-            JsonNode color = each(marker.path("color"), i);
-            graphics.setColor(
-                    color.isNumber()
-                            ? scale.color(color.asDouble())
-                            : Css.color(text(color, Css.hex(lineColor(trace)))));
-            graphics.fill(dot);
-            if (!marker.has("line")) continue;
-            graphics.setColor(Css.color(text(marker.at("/line/color"), Theme.INK)));
-            graphics.draw(dot);
-        }
+        DefaultXYDataset data = new DefaultXYDataset();
+        data.addSeries("", new double[][] {x, y});
+        plot.setRenderer(index, renderer);
+        plot.setDataset(index, data);
+        plot.mapDatasetToRangeAxis(index, axis);
     }
 
     /** Draws the sample of a trace in a legend, around a point. */
@@ -165,8 +147,10 @@ final class StillTraces {
         graphics.setStroke(stroke(trace));
         if (hasLine(trace)) graphics.draw(new Line2D.Double(x - length / 2, y, x + length / 2, y));
         JsonNode marker = trace.path("marker");
+        Shape dot = dot(
+                marker.path("symbol").asText(), Math.min(12, marker.path("size").asDouble(6)));
         if (hasDots(trace))
-            graphics.fill(dot(marker, Math.min(12, marker.path("size").asDouble(6)), x, y));
+            graphics.fill(AffineTransform.getTranslateInstance(x, y).createTransformedShape(dot));
     }
 
     /** Whether that sample is a line. */
@@ -215,23 +199,55 @@ final class StillTraces {
         return new BasicStroke(width, BasicStroke.CAP_BUTT, BasicStroke.JOIN_ROUND, 10, dashes, 0);
     }
 
-    /** A dot with plotly's name for its shape; a circle if it has none. */
-    private static Shape dot(JsonNode marker, double size, double x, double y) {
+    /** A line with dots that may differ in size and colour. Of many dots, it shows those that plotly shows. */
+    private XYLineAndShapeRenderer renderer(JsonNode trace, int points) {
+        JsonNode marker = trace.path("marker");
         String symbol = marker.path("symbol").asText();
-        AffineTransform place = new AffineTransform(size / 2, 0, 0, size / 2, x, y);
-        if (symbol.equals("diamond") || symbol.equals("x")) place.rotate(Math.PI / 4);
-        return place.createTransformedShape(
-                switch (symbol) {
-                    case "square" -> new Rectangle2D.Double(-1, -1, 2, 2);
-                    case "diamond" -> new Rectangle2D.Double(-0.92, -0.92, 1.84, 1.84);
-                    case "triangle-up" -> new Polygon(new int[] {0, 1, -1}, new int[] {-1, 1, 1}, 3);
-                    case "triangle-down" -> new Polygon(new int[] {0, 1, -1}, new int[] {1, -1, -1}, 3);
-                    case "cross", "x" -> {
-                        Area cross = new Area(new Rectangle2D.Double(-1.2, -0.4, 2.4, 0.8));
-                        cross.add(new Area(new Rectangle2D.Double(-0.4, -1.2, 0.8, 2.4)));
-                        yield cross;
-                    }
-                    default -> new Ellipse2D.Double(-1, -1, 2, 2);
-                });
+        int most = hasDots(trace) ? marker.path("maxdisplayed").asInt() : 0;
+        int step = most > 0 ? Math.max(1, (points + most - 1) / most) : 1;
+        long shift = Math.round(thinned * step / 3.0 + Math.floor(thinned / 3.0) * step / 7.1);
+        if (most > 0) thinned++;
+        XYLineAndShapeRenderer renderer = new XYLineAndShapeRenderer(hasLine(trace), hasDots(trace)) {
+            @Override
+            public boolean getItemShapeVisible(int series, int i) {
+                return super.getItemShapeVisible(series, i) && (i + shift) % step == 0;
+            }
+
+            @Override
+            public Shape getItemShape(int series, int i) {
+                return dot(symbol, each(marker.path("size"), i).asDouble(6));
+            }
+
+            @Override
+            public Paint getItemFillPaint(int series, int i) {
+                JsonNode color = each(marker.path("color"), i);
+                if (color.isNumber()) return new StillScale(marker, "c").color(color.asDouble());
+                return Css.color(text(color, Css.hex(lineColor(trace))));
+            }
+        };
+        renderer.setDrawSeriesLineAsPath(true);
+        renderer.setSeriesPaint(0, lineColor(trace));
+        renderer.setSeriesStroke(0, stroke(trace));
+        renderer.setUseFillPaint(true);
+        renderer.setDrawOutlines(marker.has("line"));
+        renderer.setUseOutlinePaint(true);
+        renderer.setSeriesOutlinePaint(0, Css.color(text(marker.at("/line/color"), Theme.INK)));
+        renderer.setSeriesOutlineStroke(
+                0, new BasicStroke((float) marker.at("/line/width").asDouble(1)));
+        return renderer;
+    }
+
+    /** A dot with plotly's name for its shape; a circle if it has none. */
+    private static Shape dot(String symbol, double size) {
+        float r = (float) size / 2;
+        return switch (symbol) {
+            case "square" -> new Rectangle2D.Double(-r, -r, size, size);
+            case "diamond" -> ShapeUtils.createDiamond(1.3f * r);
+            case "triangle-up" -> ShapeUtils.createUpTriangle(r);
+            case "triangle-down" -> ShapeUtils.createDownTriangle(r);
+            case "cross" -> ShapeUtils.createRegularCross(1.2f * r, 0.4f * r);
+            case "x" -> ShapeUtils.createDiagonalCross(0.8f * r, 0.35f * r);
+            default -> new Ellipse2D.Double(-r, -r, size, size);
+        };
     }
 }
