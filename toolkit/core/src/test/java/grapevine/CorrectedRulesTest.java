@@ -10,6 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import grapevine.core.Subject;
 import grapevine.fixtures.ForgedRuns;
 import grapevine.fixtures.StoredFiles;
+import grapevine.lab.migration.Migrations;
+import grapevine.tasks.Architectures;
+import grapevine.training.Muon;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,5 +116,33 @@ class CorrectedRulesTest {
         Path copy = Files.copy(file("0.6.0/clients", "trace.run"), folder.resolve("trace.run"));
         List<String> notes = told(ForgedRuns.replaced(copy, "west", "east"), folder.resolve("again.run"));
         assertTrue(notes.toString().contains("joined by position"), notes.toString());
+    }
+
+    @Test
+    void aRunWithMuonOnFiltersGoesOnWithBuffersOfZero() {
+        String notes = notes(() -> {
+            try (Run run = Run.resume(file("0217b933", "muon-filters.run"));
+                    Run fresh = run.experiment().run(0)) {
+                assertArrayEquals(fresh.state("optimizerBuffers"), run.state("optimizerBuffers"));
+                assertEquals(3, run.run(1).rounds());
+            }
+        });
+        assertTrue(notes.contains("Muon trained the first convolution"), notes);
+    }
+
+    @Test
+    void onlyTheResultsOfMuonOnFiltersAreComputedAgain() {
+        Experiment digits = Experiment.ring(3).gossipSgd(0.01), muon = digits.trainWith(new Muon());
+        for (String model : List.of("leNet", "resNet8", "convVae")) assertTrue(hadOtherMuon(muon.model(model)), model);
+        for (String model : List.of("mlp(8, 8)", "vae")) assertFalse(hadOtherMuon(muon.model(model)), model);
+        assertTrue(hadOtherMuon(muon.model(new Architectures("mlp(4)", "leNet"))));
+        assertFalse(hadOtherMuon(muon));
+        assertFalse(hadOtherMuon(digits.model("leNet")));
+    }
+
+    private static boolean hadOtherMuon(Experiment experiment) {
+        return Migrations.correctedSince(6, Insides.of(experiment).setup())
+                .filter(rules -> rules.contains("Muon"))
+                .isPresent();
     }
 }

@@ -47,7 +47,8 @@ public record Layout(List<Slice> slices) {
      * @param offset its first column
      * @param shape its shape; the product is the number of its columns
      * @param kind its role
-     * @param outer whether it is an embedding or in the output layer, which optimizers such as Muon treat apart
+     * @param outer whether it is an embedding, in the output layer, or the filters that read the input of other hidden
+     *     matrices; optimizers such as Muon treat these apart
      */
     public record Slice(String name, int offset, List<Long> shape, Kind kind, @Added("false") boolean outer) {
         /** A tensor of a hidden layer. */

@@ -424,6 +424,11 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
         loggedSince = execution.round();
     }
 
+    /** From now on, {@link #restore} leaves the optimizer's buffers at zero if the saved ones have another size. */
+    public void acceptOtherBuffers() {
+        execution.buffers().acceptOtherSize();
+    }
+
     /** Shows the history and the arrays of a saved run of another experiment instead of its own; freeze it afterwards. */
     public void restoreToRead(Checkpoint saved, Subject subject) {
         Checkpoint.Contents contents = saved.contents(plan.clients(), base);

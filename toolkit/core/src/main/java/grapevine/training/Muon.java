@@ -34,8 +34,9 @@ import java.util.stream.Stream;
  *
  * <p>The algorithm gets D in place of G. A step X - eta D is that of PyTorch's {@code Muon}, but (2) is computed in the
  * models' type instead of bfloat16. The filters of a convolution count as a matrix with a row for each. All other
- * tensors are trained by {@link AdamW}, and so are embeddings and the output layer, as Muon's authors advise. {@link
- * #except} leaves more matrices to AdamW, and {@link #include} fewer.
+ * tensors are trained by {@link AdamW}, and so are embeddings, the output layer and a convolution that reads the input,
+ * as Muon's authors advise. Muon does train that convolution if the model has no other hidden matrix. {@link #except}
+ * leaves more matrices to AdamW, and {@link #include} fewer.
  *
  * <pre>{@code Experiment.ring(8).gossipSgd(0.02).trainWith(new Muon().othersRate(0.1))}</pre>
  *
@@ -50,7 +51,7 @@ import java.util.stream.Stream;
  * @param weightDecay lambda in (3), >= 0
  * @param matchAdamW whether s = 0.2 sqrt(max(rows, columns)), which suits AdamW's learning rates; PyTorch's {@code match_rms_adamw}
  * @param except names or patterns of the layers and matrices that are left to AdamW
- * @param include names or patterns of the embeddings and output layers that Muon trains too, unless except has them
+ * @param include names or patterns of the embeddings, first convolutions and output layers that Muon trains too, unless except has them
  * @param others the optimizer of the other tensors
  * @param othersRate their learning rate divided by the algorithm's, >= 0
  * @param reset whether all buffers start at zero in each round
@@ -122,7 +123,7 @@ public record Muon(
         return Change.of(this, Muon::except).to(names == null ? null : Arrays.asList(names));
     }
 
-    /** A copy that also orthogonalises the embeddings and output layers with these names or patterns; {@code "*"} is all. */
+    /** A copy that also orthogonalises the embeddings, first convolutions and output layers with these names or patterns; {@code "*"} is all. */
     public Muon include(String... names) {
         return Change.of(this, Muon::include).to(names == null ? null : Arrays.asList(names));
     }
@@ -154,7 +155,7 @@ public record Muon(
                 matrices(model, true).isPresent(),
                 "Muon needs a hidden weight matrix to train, got none among " + NamePatterns.listed(names)
                         + (except.isEmpty() ? "" : " that except(names) leaves")
-                        + "; use new AdamW(), or include(names) for an output layer");
+                        + "; use new AdamW(), or include(names) for a first convolution or an output layer");
     }
 
     /** A buffer holds B of the matrices, and then AdamW's buffer for the rest. */
@@ -241,8 +242,7 @@ public record Muon(
     }
 
     private static boolean isMatrix(Slice tensor) {
-        return tensor.kind() == Layout.Kind.WEIGHT
-                && (tensor.shape().size() == 2 || tensor.shape().size() == 4);
+        return tensor.kind() == Layout.Kind.WEIGHT && tensor.shape().size() >= 2;
     }
 
     private int size(Layout layout, boolean own) {

@@ -251,7 +251,7 @@ class TensorOptimizersTest {
                 () -> PAIR.algorithm(Phased.each(me -> me.model().part("out").with(new Muon().except("head")))));
         assertTrue(inPhase.contains(unknown), inPhase);
         refused(
-                "Muon needs a hidden weight matrix to train, got none among x; use new AdamW(), or include(names) for an output layer",
+                "Muon needs a hidden weight matrix to train, got none among x; use new AdamW(), or include(names) for a first convolution or an output layer",
                 () -> PAIR.task(Quadratic.of(rows(k -> 1), rows(k -> k))).trainWith(new Muon()));
     }
 

@@ -167,6 +167,7 @@ final class RunFile {
                 run.loop.forked(run.lineage::network, json.get(ALGORITHM_START).getAsInt());
             run.marks = Migrations.marks(json);
             run.revision = Math.min(run.revision, RunIdentity.revision(json));
+            if (Migrations.bufferedOtherwise(json, run.setup)) run.loop.acceptOtherBuffers();
             Optional<ChangedInputs> changed = run.models
                     .withEncoding(known, json, file)
                     .or(() -> {

@@ -337,6 +337,11 @@ enum CorrectedRule {
             "",
             "a language model's own output layer or rope_scaling could be ignored",
             RuleConcerns::samplesTestTexts),
+    MUON_FILTERS(
+            7,
+            "",
+            "Muon trained the first convolution and only 2-d filters (if that changes its matrices, its buffers start at zero)",
+            setup -> RuleConcerns.mayUseMuon(setup) && RuleConcerns.mayHaveFilters(setup)),
     SAMPLED_CLIENTS(7, "", "final scores came from a sample of the clients", RuleConcerns::samplesClients),
     NORMALS_OF_EACH_JAVA(7, "", "normal noise depended on the version of Java", RuleConcerns::drawsNormals),
     SEEDED_NOISE(

@@ -158,6 +158,11 @@ public final class Migrations {
                 .anyMatch(rule -> rule.heldIn(run) && rule.concerns.test(setup));
     }
 
+    /** Whether a corrected rule may have given the optimizer of an upgraded run buffers of another size. */
+    public static boolean bufferedOtherwise(JsonObject run, Setup setup) {
+        return CorrectedRule.MUON_FILTERS.heldIn(run) && CorrectedRule.MUON_FILTERS.concerns.test(setup);
+    }
+
     /** The revision that wrote a file's settings. That of its first rounds may be an earlier one. */
     static int writer(JsonObject file) {
         return file.has(Corrections.WRITER) ? file.get(Corrections.WRITER).getAsInt() : revision(file);

@@ -22,6 +22,10 @@ import grapevine.core.GradientPrivacy;
 import grapevine.core.LocalParameters;
 import grapevine.core.evaluation.TestSample;
 import grapevine.data.HeldOut;
+import grapevine.data.ImageFolder;
+import grapevine.data.KvasirSeg;
+import grapevine.data.Npz;
+import grapevine.data.Polyps;
 import grapevine.graph.EasyClientsFirst;
 import grapevine.graph.SamplingProtocol;
 import grapevine.graph.Topology;
@@ -38,6 +42,7 @@ import grapevine.schedules.Curriculum;
 import grapevine.simulation.cost.LinkSpeeds;
 import grapevine.simulation.plan.RunPlan;
 import grapevine.tasks.models.TextEncoder;
+import grapevine.training.Muon;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -77,13 +82,13 @@ final class RuleConcerns {
     }
 
     static boolean mayPull(Setup setup) {
-        return mayCall(setup, "NamedMessage.pull");
+        return mayCall(setup, "core/NamedMessage.pull");
     }
 
     /** Only the code of cells is searched for a call. */
     private static boolean mayCall(Setup setup, String method) {
         return !CodeHash.isFromCell(setup.algorithm())
-                || CellCode.mayCall(setup.algorithm().getClass(), "grapevine/core/" + method);
+                || CellCode.mayCall(setup.algorithm().getClass(), "grapevine/" + method);
     }
 
     /** Whether the rounds draw normal numbers. Some algorithms make their other random choices from these. */
@@ -93,7 +98,7 @@ final class RuleConcerns {
                 || has(setup, GaussianNoise.class, LogNormalTime.class, PosteriorPredictive.class)
                 || has(setup, GradientPrivacy.class, NoisyAggregation.class)
                 || names(setup, "vae")
-                || (isOwn(setup) && (mayCall(setup, "Local.gaussian") || mayCall(setup, "Party.gaussian")));
+                || (isOwn(setup) && (mayCall(setup, "core/Local.gaussian") || mayCall(setup, "core/Party.gaussian")));
     }
 
     static boolean trainsWith(Setup setup, Class<?> option) {
@@ -162,6 +167,20 @@ final class RuleConcerns {
             return hasOwnModel(setup) || names(setup, "BatchNorm");
         if (!CodeHash.isFromCell(own.block())) return !(own.block() instanceof TextEncoder);
         return OwnBlocks.normaliseBatches(own);
+    }
+
+    static boolean mayUseMuon(Setup setup) {
+        return has(setup, Muon.class) || (isOwn(setup) && mayCall(setup, "training/Muon.<init>"));
+    }
+
+    /** An own algorithm may make further networks, and data with masks get a U-Net by default. */
+    static boolean mayHaveFilters(Setup setup) {
+        boolean further = isOwn(setup)
+                && Stream.of("Party", "Client", "Server").anyMatch(type -> mayCall(setup, "core/" + type + ".network"));
+        if (further || !(setup.learning() instanceof FromData data)) return true;
+        if (data.model() == null
+                && has(setup, Polyps.class, KvasirSeg.class, ImageFolder.class, Npz.class, Given.class)) return true;
+        return hasOwnModel(setup) ? !samplesTestTexts(setup) : names(setup, "net|cnn|conv");
     }
 
     static boolean samplesTestTexts(Setup setup) {

@@ -21,6 +21,7 @@ public final class OptimizerBuffers {
     private final Layout layout;
     private final DataType type;
     private NDArray kept; // a row for each client; null without an optimizer, or if it starts each round at zero
+    private boolean anySize; // of saved buffers
 
     /** @param sparse whether a client gets its own row only once it has taken part */
     public OptimizerBuffers(RunPlan plan, NDManager base, Shape models, DataType type, boolean sparse) {
@@ -72,18 +73,23 @@ public final class OptimizerBuffers {
         return kept;
     }
 
+    /** Lets {@link #restore} skip saved buffers of another size, which are otherwise rejected. */
+    public void acceptOtherSize() {
+        anySize = true;
+    }
+
     /** Rejects saved buffers that do not fit. */
     public void check(NDArray saved) {
         SavedRunChecks.requireFit(
                 (saved == null) == (kept == null),
                 saved == null ? "a state without the optimizer's buffers" : "buffers of an optimizer that is not used");
         SavedRunChecks.requireFit(
-                saved == null || (saved.getShape().equals(shape) && saved.getDataType() == type),
+                saved == null || ((anySize || saved.getShape().equals(shape)) && saved.getDataType() == type),
                 "an optimizer's buffers of another shape or type");
     }
 
     public void restore(NDArray saved) {
-        if (kept != null) replace(SparseRows.copy(saved, base));
+        if (kept != null && saved.getShape().equals(shape)) replace(SparseRows.copy(saved, base));
     }
 
     private void replace(NDArray all) {

@@ -15,6 +15,7 @@ import ai.djl.training.loss.Loss;
 import ai.djl.util.Pair;
 import grapevine.base.Change;
 import grapevine.core.Layout;
+import grapevine.core.networks.LayeredNames;
 import grapevine.core.networks.ModelPart;
 import grapevine.machine.Parallel;
 import grapevine.machine.TorchScript;
@@ -117,9 +118,34 @@ public final class Network implements AutoCloseable {
         List<Parameter> outer = new ArrayList<>(EmbeddingBlock.embeddingsIn(block));
         if (!(block instanceof AdaptedModel))
             ModelPart.all(layout, names).lastLayer().slices().forEach(p -> outer.add(parameters.get(p)));
+        parameters.stream().filter(Network::isPositionTable).forEach(outer::add);
+        firstFilters(outer).ifPresent(outer::add);
         return new Layout(trained().entrySet().stream()
                 .map(one -> Change.of(one.getValue(), Layout.Slice::outer).to(outer.contains(one.getKey())))
                 .toList());
+    }
+
+    /** An embedding of the shape (1, tokens, width), which vision transformers add to each example. */
+    private static boolean isPositionTable(Parameter parameter) {
+        return axes(parameter) == 3 && parameter.getArray().size(0) == 1;
+    }
+
+    /** The filters of a convolution that reads the input, unless they are the only hidden matrix. */
+    private Optional<Parameter> firstFilters(List<Parameter> outer) {
+        List<Parameter> matrices = LayeredNames.layers(names).stream()
+                .flatMap(layer -> layer.stream().map(parameters::get))
+                .filter(one -> axes(one) >= 2 && kind(one.getType()) == Layout.Kind.WEIGHT && !isPositionTable(one))
+                .toList();
+        boolean behindFrozen = block.getParameters().values().stream()
+                .filter(one -> axes(one) >= 2 && one.getType() == Parameter.Type.WEIGHT)
+                .limit(1)
+                .noneMatch(parameters::contains);
+        if (behindFrozen || matrices.stream().skip(1).allMatch(outer::contains)) return Optional.empty();
+        return Optional.of(matrices.getFirst()).filter(first -> axes(first) > 2);
+    }
+
+    private static int axes(Parameter parameter) {
+        return parameter.getArray().getShape().dimension();
     }
 
     /** The direct network, once it has given the block's outputs for two random examples. */
