@@ -63,7 +63,7 @@ public final class GrapevineKernel extends BaseKernel
     private static final Logger LOG = LoggerFactory.getLogger("grapevine.kernel");
 
     /** The oldest version of Java that runs notebooks. */
-    private static final String OLDEST = "17";
+    private static final String OLDEST = "25";
 
     private static final long POLL_NANOS = 20_000_000;
 
