@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.channel.Quantized;
 import grapevine.core.Subject;
 import grapevine.fixtures.ForgedRuns;
+import grapevine.fixtures.Phased;
 import grapevine.fixtures.StoredFiles;
 import grapevine.lab.migration.Migrations;
 import grapevine.tasks.Architectures;
@@ -17,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -138,6 +141,20 @@ class CorrectedRulesTest {
         assertTrue(hadOtherMuon(muon.model(new Architectures("mlp(4)", "leNet"))));
         assertFalse(hadOtherMuon(muon));
         assertFalse(hadOtherMuon(digits.model("leNet")));
+    }
+
+    @Test
+    void onMxnetTheResultsOfRoundingAndOfOwnCodeAreComputedAgain() {
+        Experiment plain = Experiment.ring(3).gossipSgd(0.01).engine("MXNet");
+        Experiment own = plain.algorithm(Phased.each(me -> me.model().weights()));
+        Predicate<Experiment> again = experiment -> Migrations.correctedSince(
+                        6, Insides.of(experiment).setup())
+                .filter(rules -> rules.contains("MXNet"))
+                .isPresent();
+        assertTrue(again.test(plain.channel(c -> c.compress(new Quantized(4)))));
+        assertTrue(again.test(own));
+        assertFalse(again.test(plain));
+        assertFalse(again.test(own.engine("PyTorch")));
     }
 
     private static boolean hadOtherMuon(Experiment experiment) {

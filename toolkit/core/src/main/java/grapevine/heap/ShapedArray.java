@@ -157,6 +157,11 @@ abstract class ShapedArray extends StoredArray {
     @Override
     public void set(NDIndex index, NDArray value) {
         Selection selection = new Selection(getShape(), index);
+        Shape given = value.getShape();
+        while (given.dimension() > selection.shape().dimension() && given.head() == 1) given = given.slice(1);
+        if (!Places.common(given, selection.shape()).equals(selection.shape()))
+            throw new IllegalArgumentException(
+                    "set(index, value) needs a value that broadcasts to " + selection.shape() + ", got " + given);
         double[] numbers = numbers(), values = own(value).on(selection.shape(), dataType);
         for (int k = 0; k < values.length; k++) numbers[selection.places()[k]] = values[k];
     }

@@ -8,9 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
+import ai.djl.ndarray.index.NDIndex;
 import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import grapevine.core.Engines;
+import grapevine.fixtures.TestEngines;
 import grapevine.fixtures.TestSize;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -25,7 +27,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Calls each operation of arrays with generated arguments, on the engine Java and on PyTorch. */
+/** Calls each operation of arrays with generated arguments, on PyTorch and on the other engines. */
 class EnginesAgreeTest {
     private static final int CASES = TestSize.LONG ? 200 : 8;
     private static final List<DataType> TYPES =
@@ -37,6 +39,12 @@ class EnginesAgreeTest {
 
     /** PyTorch leaves an axis that is longer than 1, and casts NaN to the lowest whole number. */
     private static final String MAY_REFUSE = "squeeze|cumProd|toType|take|get";
+
+    /**
+     * MXNet has other results for mod 0, negative powers of whole numbers, the roots of negative ones, a lower bound
+     * above the upper one, the order of ties, an empty part, and repeats or places for fewer axes than the array has.
+     */
+    private static final String OWN_EDGES = "modi?|powi?|norm|cbrt|clip|argSort|split|repeat|gatherNd";
 
     private static final Map<Class<?>, BiFunction<NDManager, SplittableRandom, Object>> ARGUMENTS = Map.of(
             NDArray.class, EnginesAgreeTest::array,
@@ -85,10 +93,7 @@ class EnginesAgreeTest {
     @Tag("slow")
     void whatPyTorchComputesJavaComputesAlike() throws IllegalAccessException {
         int compared = 0;
-        for (Method method : NDArray.class.getMethods()) {
-            if (!List.of(NDArray.class, NDList.class).contains(method.getReturnType())
-                    || method.getName().matches(NOT_COMPARED)
-                    || !ARGUMENTS.keySet().containsAll(List.of(method.getParameterTypes()))) continue;
+        for (Method method : operations()) {
             try (NDManager torch = Engines.manager("PyTorch");
                     NDManager java = Engines.manager("Java")) {
                 for (long seed = 0; seed < CASES; seed++) {
@@ -106,9 +111,58 @@ class EnginesAgreeTest {
         assertTrue(compared > 80 * CASES, compared + " cases");
     }
 
+    @Test
+    @Tag("slow")
+    void whatBothComputeMxnetComputesAlike() throws IllegalAccessException {
+        TestEngines.assumeMxnet();
+        int compared = 0;
+        for (Method method : operations()) {
+            if (method.getName().matches(OWN_EDGES)) continue;
+            try (NDManager torch = Engines.manager("PyTorch");
+                    NDManager mxnet = Engines.manager("MXNet")) {
+                for (long seed = 0; seed < CASES; seed++) {
+                    Outcome theirs = call(method, torch, seed);
+                    if (theirs.error().isPresent()) continue;
+                    Outcome ours = call(method, mxnet, seed);
+                    if (ours.error().isPresent()) continue;
+                    assertSameValues(theirs.arrays().getFirst(), ours.arrays().getFirst(), ours.call());
+                    compared++;
+                }
+            }
+        }
+        assertTrue(compared > 60 * CASES, compared + " cases");
+    }
+
+    @Test
+    void masksHalvesAndNanGiveNumPysResultsOnEachEngine() {
+        for (String engine : TestEngines.ALL)
+            try (NDManager manager = Engines.manager(engine)) {
+                NDArray x = manager.create(new float[] {2.5f, -0.5f, 1.5f});
+                assertArrayEquals(new double[] {0.5, 0, 0.5}, x.gt(0).mul(0.5).toDoubleArray(), engine);
+                assertArrayEquals(new boolean[3], x.gt(0).eq(2).toBooleanArray(), engine);
+                assertArrayEquals(new float[] {2, -0f, 2}, x.round().toFloatArray(), engine);
+                NDArray holes = manager.create(new float[] {3, Float.NaN, 1, 2});
+                assertArrayEquals(
+                        new float[] {1, 2, 3, Float.NaN}, holes.sort(0).toFloatArray(), engine);
+                assertArrayEquals(new long[] {2, 3, 0, 1}, holes.argSort(0).toLongArray(), engine);
+            }
+    }
+
+    private static List<Method> operations() {
+        return Stream.of(NDArray.class.getMethods())
+                .filter(method -> List.of(NDArray.class, NDList.class).contains(method.getReturnType())
+                        && !method.getName().matches(NOT_COMPARED)
+                        && ARGUMENTS.keySet().containsAll(List.of(method.getParameterTypes())))
+                .toList();
+    }
+
     private static void assertAlike(NDArray expected, NDArray found, String call) {
-        assertEquals(expected.getShape(), found.getShape(), call);
         assertEquals(expected.getDataType(), found.getDataType(), call);
+        assertSameValues(expected, found, call);
+    }
+
+    private static void assertSameValues(NDArray expected, NDArray found, String call) {
+        assertEquals(expected.getShape(), found.getShape(), call);
         double[] theirs = expected.toType(DataType.FLOAT64, true).toDoubleArray();
         double largest =
                 Arrays.stream(theirs).filter(Double::isFinite).map(Math::abs).reduce(1, Math::max);
@@ -116,19 +170,41 @@ class EnginesAgreeTest {
     }
 
     @Test
-    void aWrongShapeIsAnErrorOnBoth() {
+    void aWrongShapeOrPlaceIsAnErrorOnEachEngine() {
         List<Function<NDArray, NDArray>> wrong = List.of(
                 X -> X.reshape(-1, -1),
                 X -> X.flatten(1, 0),
                 X -> X.sum(new int[] {1, -1}),
                 X -> X.swapAxes(0, 2),
-                X -> X.add(X.transpose()));
-        for (String engine : List.of("PyTorch", "Java"))
+                X -> X.add(X.transpose()),
+                X -> X.stack(X.transpose()),
+                X -> X.get(2),
+                X -> X.get(-3),
+                X -> X.get("..., 3"),
+                X -> X.get(X.getManager().create(new long[] {2})),
+                X -> set(X, "2", X.get(0)),
+                X -> set(X, "1", X));
+        for (String engine : TestEngines.ALL)
             try (NDManager manager = Engines.manager(engine)) {
                 NDArray X = manager.ones(new Shape(2, 3));
                 for (var operation : wrong)
                     assertThrows(RuntimeException.class, () -> operation.apply(X), engine + wrong.indexOf(operation));
             }
+    }
+
+    private static NDArray set(NDArray X, String index, NDArray value) {
+        X.set(new NDIndex(index), value);
+        return X;
+    }
+
+    @Test
+    void javaTakesNoColumnForAVector() {
+        try (NDManager java = Engines.manager("Java")) {
+            NDArray X = java.zeros(new Shape(2, 2)), column = java.create(new float[][] {{1}, {2}});
+            assertThrows(IllegalArgumentException.class, () -> set(X, ":, 0", column));
+            assertArrayEquals(
+                    new float[] {1, 0, 2, 0}, set(X, ":, 0", column.transpose()).toFloatArray());
+        }
     }
 
     @Test

@@ -78,6 +78,7 @@ class NativeCallChecksTest {
                     type -> torch.randomInteger(0, 2, TWO, type));
             for (DataType type : EnumSet.range(DataType.UNKNOWN, DataType.INT16))
                 for (var call : calls) refused("Quantized(16)", () -> call.apply(type));
+            refused("got one of texts", () -> torch.create("abc").add(1));
             refused("got INT16", () -> torch.create(ByteBuffer.allocate(4), TWO, DataType.INT16));
             for (DataType type : EnumSet.range(DataType.FLOAT32, DataType.COMPLEX64))
                 assertEquals(type, x.toType(type, true).getDataType());

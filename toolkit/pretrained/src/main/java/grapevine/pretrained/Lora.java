@@ -41,7 +41,7 @@ import java.util.function.Supplier;
  * <p>{@code startFrom(file)} checks PEFT's {@code adapter_config.json}, and needs it, since the tensors do not
  * show their alpha. For {@code use_rslora}, the alpha here is {@code lora_alpha} times the root of {@code r}. Repeat
  * {@code target_modules} and {@code layers_to_transform} with {@code targets} and {@code layers}. Training goes on
- * without {@code lora_dropout}. Another base model, {@code use_dora}, {@code alpha_pattern}, {@code rank_pattern}, {@code bias},
+ * without {@code lora_dropout}. Another base model than the one named on the hub, {@code use_dora}, {@code alpha_pattern}, {@code rank_pattern}, {@code bias},
  * {@code modules_to_save}, an initialisation that changes the frozen weights, and any unknown setting that is on are
  * refused. {@code LoraTest}, {@code PeftFilesTest} and {@code FrozenWeightsTest} compare losses, gradients and
  * generated text with transformers and PEFT.
@@ -81,13 +81,19 @@ public record Lora(
     }
 
     /**
-     * Rank 4 and alpha 8 on q_proj and v_proj of all layers, or on GPT-2's c_attn; examples of 32 tokens, and tests of 512.
+     * Rank 4 and alpha 8 on q_proj and v_proj of all layers, or on GPT-2's c_attn; examples of up to 32 tokens, and tests of 512.
      *
      * @throws IllegalArgumentException if the model is neither a Llama nor GPT-2
      */
     public Lora(PretrainedModel model) {
-        this(model, 4, 8, 0, usualTargets(model), 32, 512);
+        this(model, 4, 8, 0, usualTargets(model), usualContext(model), 512);
         sizes();
+    }
+
+    private static int usualContext(PretrainedModel model) {
+        try (ModelFiles files = model.open()) {
+            return Math.min(32, sizes(files).positions());
+        }
     }
 
     /** The defaults of the library PEFT. */
@@ -141,14 +147,18 @@ public record Lora(
         };
     }
 
+    private static DecoderConfig sizes(ModelFiles files) {
+        require(
+                files.architecture() == Architecture.LLAMA || files.architecture() == Architecture.GPT2,
+                "Lora(model) needs a Llama or GPT-2, such as HuggingFaceTB/SmolLM2-135M, got " + files.name()
+                        + "; for encoders use new Features(source, name)");
+        return DecoderConfig.of(files);
+    }
+
     /** The model's sizes, if the options fit them. */
     private DecoderConfig sizes() {
         try (ModelFiles files = model.open()) {
-            require(
-                    files.architecture() == Architecture.LLAMA || files.architecture() == Architecture.GPT2,
-                    "Lora(model) needs a Llama or GPT-2, such as HuggingFaceTB/SmolLM2-135M, got " + files.name()
-                            + "; for encoders use new Features(source, name)");
-            DecoderConfig sizes = DecoderConfig.of(files);
+            DecoderConfig sizes = sizes(files);
             List<String> labels = sizes.projections().stream()
                     .map(Projection::label)
                     .distinct()

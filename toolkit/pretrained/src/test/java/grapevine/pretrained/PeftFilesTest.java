@@ -12,13 +12,18 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import grapevine.Experiment;
 import grapevine.Run;
+import grapevine.inference.safetensors.SafetensorsReader;
+import grapevine.inference.safetensors.SafetensorsWriter;
+import grapevine.inference.safetensors.Tensor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -78,6 +83,34 @@ class PeftFilesTest {
         configure("rslora");
         assertContains("call lora.rank(2).alpha(4.242640687119286)", refusal(() -> start(lora.alpha(3))));
         assertLoss("rslora", 4.242640687119286);
+    }
+
+    @Test
+    @Tag("slow")
+    void aCopyOfTheFrozenEmbeddingIsAcceptedAndAnotherOneRefused() throws IOException {
+        configure("plain");
+        Map<String, Tensor> tensors;
+        Tensor embedding;
+        try (var adapters = new SafetensorsReader(weights);
+                var base = new SafetensorsReader(FIXTURES.resolve("tied/model.safetensors"))) {
+            tensors = new HashMap<>(adapters.readAll());
+            embedding = base.read("model.embed_tokens.weight");
+        }
+        tensors.put("base_model.model.model.embed_tokens.weight", embedding);
+        tensors.put("base_model.model.lm_head.weight", embedding);
+        SafetensorsWriter.write(weights, tensors, Map.of(), Map.of());
+        assertLoss("plain", 32);
+        embedding.values()[0]++;
+        SafetensorsWriter.write(weights, tensors, Map.of(), Map.of());
+        assertContains("weight is not that of the model", refusal(() -> start(lora.alpha(32))));
+    }
+
+    @Test
+    void theDefaultContextFitsAModelWithFewPositions() throws IOException {
+        Path model = folder.resolve("short");
+        PathUtils.copyDirectory(FIXTURES.resolve("tied"), model);
+        TinyModels.edit(model.resolve("config.json"), json -> json.addProperty("max_position_embeddings", 24));
+        assertEquals(24, new Lora(PretrainedModel.of(model)).context());
     }
 
     @Test

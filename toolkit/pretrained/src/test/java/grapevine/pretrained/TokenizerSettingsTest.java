@@ -107,6 +107,16 @@ class TokenizerSettingsTest {
     }
 
     @Test
+    void anotherTypeOfTokensIsRefusedOnlyIfTheModelWouldGetIt() throws IOException {
+        Path file = model.resolve("tokenizer.json");
+        Files.writeString(file, TinyModels.json(file).toString().replace("\"type_id\":0", "\"type_id\":1"));
+        assertEquals(3, tokens(with("{'tokenizer_class': 'TokenizersBackend'}"), "card", 3).length);
+        PretrainedModel typed =
+                with("{'tokenizer_class': 'TokenizersBackend', 'model_input_names': ['token_type_ids']}");
+        assertContains("0 as each type_id", refusal(() -> tokens(typed, "card", 3)));
+    }
+
+    @Test
     void otherSettingsAreRefused() throws IOException {
         for (var bad : Map.of(
                         "{'split_special_tokens': true}", "false as split_special_tokens",

@@ -13,6 +13,7 @@ import grapevine.tasks.models.ParameterRole;
 import java.nio.FloatBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,9 +44,15 @@ public final class WarmStart {
         return ModelFile.read("startFrom(weights) needs weights for " + name + " on these data", path, file -> {
             requireUnchanged(file, checksum);
             if (file.description() != null) return joined(file, wanted, block, engine);
-            if (adapterConfig && wanted.base() != null)
-                ((AdaptedModel) block.get()).checkAdapterConfig(AdapterFolder.config(path));
-            return Predictor.checked(wanted, block, file.weights(), engine);
+            Map<String, Tensor> weights = new LinkedHashMap<>(file.weights());
+            if (adapterConfig && wanted.base() != null) {
+                AdaptedModel model = (AdaptedModel) block.get();
+                model.checkAdapterConfig(AdapterFolder.config(path));
+                weights.entrySet()
+                        .removeIf(one ->
+                                model.isFrozenCopy(one.getKey(), one.getValue().values()));
+            }
+            return Predictor.checked(wanted, block, weights, engine);
         });
     }
 

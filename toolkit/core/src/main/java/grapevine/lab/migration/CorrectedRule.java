@@ -342,6 +342,11 @@ enum CorrectedRule {
             "",
             "Muon trained the first convolution and only 2-d filters (if that changes its matrices, its buffers start at zero)",
             setup -> RuleConcerns.mayUseMuon(setup) && RuleConcerns.mayHaveFilters(setup)),
+    MXNET_OPERATORS(
+            7,
+            "",
+            "MXNet rounded halves away from zero, and had its own rules for whole numbers and NaN",
+            setup -> setup.runsOn().equals("MXNet") && RuleConcerns.roundsOrHasOwnCode(setup)),
     SAMPLED_CLIENTS(7, "", "final scores came from a sample of the clients", RuleConcerns::samplesClients),
     NORMALS_OF_EACH_JAVA(7, "", "normal noise depended on the version of Java", RuleConcerns::drawsNormals),
     SEEDED_NOISE(

@@ -16,6 +16,7 @@ import grapevine.attacks.GaussianNoise;
 import grapevine.base.Records;
 import grapevine.base.Shares;
 import grapevine.channel.LogNormalTime;
+import grapevine.channel.Quantized;
 import grapevine.channel.RandomK;
 import grapevine.channel.TopK;
 import grapevine.core.GradientPrivacy;
@@ -79,6 +80,13 @@ final class RuleConcerns {
 
     static boolean isShipped(Object part) {
         return part instanceof Record && CodeHash.isToolkit(part.getClass());
+    }
+
+    static boolean roundsOrHasOwnCode(Setup setup) {
+        return has(setup, Quantized.class)
+                || within(setup)
+                        .map(Object::getClass)
+                        .anyMatch(type -> type.getClassLoader() != null && !CodeHash.isToolkit(type));
     }
 
     static boolean mayPull(Setup setup) {

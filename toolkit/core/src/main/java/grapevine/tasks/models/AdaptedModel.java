@@ -36,4 +36,11 @@ public interface AdaptedModel extends LanguageModel, FrozenLayers {
      * @throws IllegalArgumentException if they do not
      */
     void checkAdapterConfig(Path file);
+
+    /**
+     * Whether a tensor of PEFT's file is the copy of the frozen embedding or output layer that it saves after a token was added.
+     *
+     * @throws IllegalArgumentException if it is one of these, but has other values
+     */
+    boolean isFrozenCopy(String name, float[] values);
 }

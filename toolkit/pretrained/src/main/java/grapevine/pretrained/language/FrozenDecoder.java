@@ -139,6 +139,11 @@ final class FrozenDecoder {
                 positions.head().get(tokens.getManager(), new NDIndex().addSliceDim(from, from + tokens.size(1))));
     }
 
+    /** The weights of the output layer, or else the embedding. */
+    NDArray table(boolean output) {
+        return output ? head.head() : embedding;
+    }
+
     /** The weights of a projection, as the files hold them. */
     NDArray matrix(int layer, Projection projection) {
         return layers.get(layer).get(sizes.projections().indexOf(projection));

@@ -14,6 +14,7 @@ import ai.djl.training.ParameterStore;
 import ai.djl.training.initializer.Initializer;
 import ai.djl.training.initializer.UniformInitializer;
 import ai.djl.util.PairList;
+import grapevine.core.Engines;
 import grapevine.pretrained.internal.files.ModelFiles;
 import grapevine.tasks.models.AdaptedModel;
 import grapevine.tasks.models.OrderedBlock;
@@ -213,6 +214,19 @@ public final class LoraBlock extends AbstractBlock implements AdaptedModel, Orde
     @Override
     public void checkAdapterConfig(Path file) {
         PeftConfig.check(file, adapters, sizes.layers());
+    }
+
+    @Override
+    public boolean isFrozenCopy(String name, float[] values) {
+        if (!name.matches(".*\\.(wte|embed_tokens|lm_head)\\.weight")) return false;
+        try (NDManager like = Engines.manager("PyTorch")) {
+            require(
+                    Arrays.equals(
+                            values, load(like).table(name.contains("lm_head")).toFloatArray()),
+                    "its " + name
+                            + " is not that of the model; give Lora the model as it was saved after the tokens were added");
+        }
+        return true;
     }
 
     @Override

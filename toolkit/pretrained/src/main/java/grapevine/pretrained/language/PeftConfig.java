@@ -87,10 +87,14 @@ final class PeftConfig {
         Json targets = config.get("target_modules"), excluded = config.get("exclude_modules");
         Json numbers = config.get("layers_to_transform"), patterns = config.get("layers_pattern");
         boolean usual = List.of("q_proj", "v_proj", "c_attn").contains(projection.label());
-        targets.expect(targets.isNull() ? usual : selects(targets, path), "a choice that has " + path);
+        targets.expect(
+                targets.isNull() ? usual : selects(targets, path),
+                "a choice that has " + path + " (repeat yours with lora.targets(names))");
         excluded.expect(excluded.isNull() || !selects(excluded, path), "a choice without " + path);
         if (texts(numbers).isEmpty()) return;
-        numbers.expect(texts(numbers).contains(String.valueOf(layer)), "a choice that has " + layer);
+        numbers.expect(
+                texts(numbers).contains(String.valueOf(layer)),
+                "a choice that has " + layer + " (for the top k layers, call lora.layers(k))");
         patterns.expect(
                 texts(patterns).isEmpty()
                         || texts(patterns).stream().anyMatch(name -> path.matches("(.*\\.)?" + name + "\\.\\d+\\..*")),

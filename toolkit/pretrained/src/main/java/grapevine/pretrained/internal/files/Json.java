@@ -105,7 +105,11 @@ public final class Json {
                     .values();
             String got = member.isJsonPrimitive() ? member.getAsString() : member.toString();
             if (!values.isEmpty() && !values.contains(got))
-                throw refused(String.join(" or ", values) + " as " + shown(name), got);
+                throw refused(
+                        values.contains("[]")
+                                ? shown(name) + " switched off, since that variant is not supported,"
+                                : String.join(" or ", values) + " as " + shown(name),
+                        got);
         });
         return this;
     }

@@ -53,12 +53,25 @@ final class TokenizerSettings {
     /** Changes the tokenizer, and says whether a text may get other tokens by that. */
     boolean apply() {
         String type = className();
-        if (!GENERIC.contains(type)) rebuild(type);
+        if (GENERIC.contains(type)) requireOneTokenType();
+        else rebuild(type);
         if (!file.has("added_tokens")) file.json().add("added_tokens", new JsonArray());
         addTokens(type);
         if (!settings.has(NUMBERED)) requireNoOthers();
         int positions = folder.config().size("max_position_embeddings", 0);
         return changed || (!settings.has("model_max_length") && settings.number("max_len", positions) < positions);
+    }
+
+    /** A generic class passes the types of its template on only if the settings name them. */
+    private void requireOneTokenType() {
+        Json inputs = settings.get("model_input_names");
+        if (!inputs.isList()
+                || inputs.list().stream().noneMatch(name -> name.text().equals("token_type_ids"))) return;
+        for (Json step : file.object("post_processor").steps("processors"))
+            for (Json piece : step.objects("single"))
+                for (String kind : piece.keys())
+                    if (piece.object(kind).number("type_id", 0) != 0)
+                        throw step.refused("0 as each type_id of a single text", piece.json());
     }
 
     private String className() {
