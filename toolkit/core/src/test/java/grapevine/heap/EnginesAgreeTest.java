@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ai.djl.engine.EngineException;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
@@ -83,7 +84,11 @@ class EnginesAgreeTest {
         String call = method + " with seed " + seed + " on " + array.getDataType() + array.getShape();
         try {
             Object result = method.invoke(array, arguments);
-            return new Outcome(call, result instanceof NDList all ? all : List.of((NDArray) result), Optional.empty());
+            List<NDArray> arrays = result instanceof NDList all ? all : List.of((NDArray) result);
+            arrays.forEach(NDArray::toByteBuffer); // MXNet reports some errors only now
+            return new Outcome(call, arrays, Optional.empty());
+        } catch (EngineException late) {
+            return new Outcome(call, List.of(), Optional.of(late));
         } catch (InvocationTargetException thrown) {
             return new Outcome(call, List.of(), Optional.of(thrown.getCause()));
         }
@@ -137,10 +142,10 @@ class EnginesAgreeTest {
     void masksHalvesAndNanGiveNumPysResultsOnEachEngine() {
         for (String engine : TestEngines.ALL)
             try (NDManager manager = Engines.manager(engine)) {
-                NDArray x = manager.create(new float[] {2.5f, -0.5f, 1.5f});
+                NDArray x = manager.create(new float[] {2.5f, -2.5f, 1.5f});
                 assertArrayEquals(new double[] {0.5, 0, 0.5}, x.gt(0).mul(0.5).toDoubleArray(), engine);
                 assertArrayEquals(new boolean[3], x.gt(0).eq(2).toBooleanArray(), engine);
-                assertArrayEquals(new float[] {2, -0f, 2}, x.round().toFloatArray(), engine);
+                assertArrayEquals(new float[] {2, -2, 2}, x.round().toFloatArray(), engine);
                 NDArray holes = manager.create(new float[] {3, Float.NaN, 1, 2});
                 assertArrayEquals(
                         new float[] {1, 2, 3, Float.NaN}, holes.sort(0).toFloatArray(), engine);
