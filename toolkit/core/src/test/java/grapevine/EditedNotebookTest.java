@@ -116,7 +116,7 @@ class EditedNotebookTest {
             ".pyTorchInitialisation()",
             ".learningRate(0.01)",
             ".euclideanAdam(0.01)",
-            ".consensus(new CoordinateMedian())",
+            ".consensus(new CentredClipping(1))",
             ".attack(1, new SignFlip())",
             ".batch(3)",
             ".localSteps(2)",
