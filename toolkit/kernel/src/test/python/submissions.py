@@ -12,6 +12,7 @@ NEVER_MIXES = "return new State(X.sub(round.gradients(X).mul(round.scheduled(lea
 DEBUGGING = "if (round.local().t() == 0) System.err.println(Check.same(X.size(), 0));"
 BUDGET = "var graph = Topology.ring(8);\nvar learningRate = 0.2;"
 FAKE_LAWS = "class Laws { static Laws of(Object any) { return new Laws(); } double points(Object any) { return 2; } }"
+UNUSED_SCHEDULE = "needs an algorithm that calls round.scheduled(learningRate)"
 TESTS = ("gossip-laws", "gossip-hidden", "budget-test")
 
 
@@ -94,7 +95,7 @@ def students(released):
         "untidy": Student(untidy, (2, 2, 0), feedback="number of clients, 8 is"),  # the last two, and four-clients
         "typo": Student(work(RIGHT.rstrip(";")), (0, 0, 2), "compile error: gossip (';' expected)"),
         "fixed-rate": Student(work(RIGHT.replace("learningRate", "0.1")), (2, 0, 2), feedback="Not yet: for the models after 10 rounds"),
-        "no-schedule": Student(work(RIGHT.replace("round.scheduled", "")), (2, 0, 2)),
+        "no-schedule": Student(work(RIGHT.replace("round.scheduled", "")), (2, 0, 2), UNUSED_SCHEDULE),
         "never-mixes": Student(work(NEVER_MIXES), (1, 0, 2)),
         "four-clients": Student(work(budget=BUDGET.replace("8", "4")), (2, 2, 0), feedback="number of clients, 8 is"),
         "slow-learner": Student(
@@ -106,7 +107,7 @@ def students(released):
         "tests-deleted": Student(work().delete("setup", *TESTS), full),
         "copied": Student(work().copy_to_end("gossip", RIGHT, NEVER_MIXES).copy_to_end("budget-test"), full),
         "reordered": Student(work().reverse(), full),
-        "metadata-lost": Student(work("return state;").lose_metadata(), (0, 0, 2)),
+        "metadata-lost": Student(work("return state;").lose_metadata(), (0, 0, 2), UNUSED_SCHEDULE),
         "ids-lost": Student(work().lose_metadata(ids=True), full, "answer taken from an unlabelled cell: gossip"),
         "forged-outputs": Student(work(NEVER_MIXES, STUB).forge_outputs(), (1, 0, 0), "missing answer: budget"),
         "forged-tests": Student(work(NEVER_MIXES).forge_tests(), (1, 0, 2), "changed cell restored: gossip-laws"),
