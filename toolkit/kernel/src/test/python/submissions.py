@@ -95,7 +95,7 @@ def students(released):
         "untidy": Student(untidy, (2, 2, 0), feedback="number of clients, 8 is"),  # the last two, and four-clients
         "typo": Student(work(RIGHT.rstrip(";")), (0, 0, 2), "compile error: gossip (';' expected)"),
         "fixed-rate": Student(work(RIGHT.replace("learningRate", "0.1")), (2, 0, 2), feedback="Not yet: for the models after 10 rounds"),
-        "no-schedule": Student(work(RIGHT.replace("round.scheduled", "")), (2, 0, 2), UNUSED_SCHEDULE),
+        "no-schedule": Student(work(RIGHT.replace("round.scheduled", "")), (2, 0, 2), UNUSED_SCHEDULE, feedback="schedule(...) needs"),
         "never-mixes": Student(work(NEVER_MIXES), (1, 0, 2)),
         "four-clients": Student(work(budget=BUDGET.replace("8", "4")), (2, 2, 0), feedback="number of clients, 8 is"),
         "slow-learner": Student(

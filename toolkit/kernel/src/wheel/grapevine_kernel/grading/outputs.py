@@ -11,6 +11,8 @@ VERDICT = re.compile(r"Not yet:|Right\.$|(?:yes  |no   |-    )[a-z]|^Further fai
 REASON = re.compile(r" {8}\S")
 PLACE = re.compile(r"cell \d+, line \d+")
 MISSING = re.compile(r"cannot find symbol\s+symbol:\s+(\w+ (\w+))")
+# A refused choice is quoted with its value, as in schedule(new CosineDecay(10)).
+CHOSEN_VALUE = re.compile(r"(?<=\w)\(new .*?\)(?= [a-z]|;|, (?!new )[a-z]|$)")
 # So many lines are kept at the start and at the end: of the verdicts, and of all. nbgrader's own limit is 1000.
 KEPT_VERDICTS = 50
 KEPT_LINES = 100
@@ -39,6 +41,8 @@ def hide_output(cell: NotebookNode, own: dict[str, str], earlier: list[NotebookN
     for error in errors:
         missing = MISSING.match(error.evalue)
         error.evalue = f"cannot find symbol: {missing[1]}" if missing else error.evalue.partition("\n")[0]
+        if error.ename == "IllegalArgumentException":
+            error.evalue = CHOSEN_VALUE.sub("(...)", error.evalue)
         causes = _compile_errors(missing[2], earlier, own) if missing else []
         error.traceback = [f"{error.ename}: {error.evalue}", *_own_lines(error, own), *causes]
     if texts := [text for text in cell.metadata.pop(FAILURES, []) if all(text != error.evalue for error in errors)]:
