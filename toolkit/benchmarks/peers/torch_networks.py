@@ -56,6 +56,7 @@ NETWORKS: dict[str, Callable[[], nn.Module]] = {
     "relu": partial(small_network, nn.ReLU),
     "tanh": partial(small_network, nn.Tanh),
     "gelu": partial(small_network, nn.GELU),
+    "mish": partial(small_network, nn.Mish),
     "resNet8": partial(residual_network, 16, 3, 1, partial(nn.GroupNorm, 8)),
     "resNet20": partial(residual_network, 16, 3, 3, partial(nn.GroupNorm, 8)),
     "resNet20BatchNorm": partial(residual_network, 16, 3, 3, nn.BatchNorm2d),

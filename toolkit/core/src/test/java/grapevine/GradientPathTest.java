@@ -15,6 +15,8 @@ import ai.djl.nn.SequentialBlock;
 import ai.djl.nn.convolutional.Conv2d;
 import ai.djl.nn.core.Linear;
 import ai.djl.nn.norm.BatchNorm;
+import ai.djl.nn.norm.Dropout;
+import ai.djl.nn.norm.LayerNorm;
 import ai.djl.nn.pooling.Pool;
 import grapevine.core.Engines;
 import grapevine.data.Digits;
@@ -73,14 +75,16 @@ class GradientPathTest {
     @Test
     void ordinaryLayersAreComputedDirectly() {
         assertEquals("computed directly", path(RING));
+        assertEquals("computed directly", path(RING.model("resNet8")));
+        assertEquals("computed directly", path(around(() -> BatchNorm.builder().build())));
         assertEquals("computed directly", path(around(Activation::geluBlock).trainWith(new DpSgd(1, 1))));
     }
 
     @Test
     void theLayerThatPreventsItIsNamedByItsPlace() {
         assertEquals(
-                GENERAL + "layer 0.1 (BatchNorm) is of a class that only the engine computes",
-                path(around(() -> BatchNorm.builder().build())));
+                GENERAL + "layer 0.1 (LayerNorm) is of a class that only the engine computes",
+                path(around(() -> LayerNorm.builder().build())));
         assertEquals(
                 GENERAL + "layer 0.1 (Mish) calls a function that only the engine has",
                 path(around(Activation::mishBlock)));
@@ -90,7 +94,7 @@ class GradientPathTest {
                 GENERAL + "layer 0.1 (maxPool2d) pools other windows than squares side by side without padding",
                 path(around(() -> Pool.maxPool2dBlock(new Shape(3, 3), new Shape(2, 2)))));
         assertEquals(
-                "computed as one compiled program by PyTorch, and not directly, because layer 0.1 (Conv2d) has groups",
+                GENERAL + "layer 0.1 (Conv2d) has groups",
                 path(around(() -> convolution().optGroups(2).build())));
     }
 
@@ -98,7 +102,15 @@ class GradientPathTest {
     void otherReasonsAreNamedToo() {
         assertEquals(
                 GENERAL + "its convolutions have over 130,000 numbers in their windows for one example",
-                path(RING.model("resNet8")));
+                path(around(() -> convolution()
+                        .setKernelShape(new Shape(33, 33))
+                        .optStride(new Shape(1, 1))
+                        .optPadding(new Shape(16, 16))
+                        .build())));
+        assertEquals(
+                GENERAL + "the network has both batch normalisation and dropout",
+                path(around(() -> new SequentialBlock()
+                        .addAll(BatchNorm.builder().build(), Dropout.builder().build()))));
         assertEquals("computed by the task itself", path(Experiment.ring(3).consensusOnly()));
     }
 

@@ -26,8 +26,15 @@ final class NetworksReport extends PeerReport {
     static final String NAME = "Networks";
 
     private static final String PRIVATE = "Private", TRANSFORMER = "transformer";
-    private static final Map<String, Supplier<Block>> ACTIVATIONS =
-            Map.of("relu", Activation::reluBlock, "tanh", Activation::tanhBlock, "gelu", Activation::geluBlock);
+    private static final Map<String, Supplier<Block>> ACTIVATIONS = Map.of(
+            "relu",
+            Activation::reluBlock,
+            "tanh",
+            Activation::tanhBlock,
+            "gelu",
+            Activation::geluBlock,
+            "mish",
+            Activation::mishBlock);
     private static final List<String> ROWS = List.of( // the peers' scripts know them, without the ending Exported
             "relu",
             "tanh",
@@ -35,23 +42,27 @@ final class NetworksReport extends PeerReport {
             "reluExported",
             "reluPrivate",
             "tanhPrivate",
+            "mishPrivate",
             "resNet8",
             "resNet20",
             "resNet20BatchNorm",
             "resNet20BatchNormExported",
             "resNet18",
-            TRANSFORMER);
+            TRANSFORMER,
+            TRANSFORMER + PRIVATE);
 
     /** Random letters. */
     private record Letters() implements TextSource {
         @Override
         public Texts texts() {
             SplittableRandom random = new SplittableRandom(0);
-            List<Texts.Example> all = Stream.of(1 << 18, 1 << 7)
-                    .map(length -> random.ints(length, 'a', 'z').mapToObj(Character::toString))
+            List<Texts.Example> all = Stream.generate(
+                            () -> random.ints(62, 'a', 'z').mapToObj(Character::toString))
+                    .limit(4096 + 2) // each is one passage, with the empty line after it
                     .map(letters -> new Texts.Example(letters.collect(Collectors.joining()), 0))
                     .toList();
-            return new Texts("letters", List.of("text", "none"), List.of(), all.subList(0, 1), all.subList(1, 2));
+            return new Texts(
+                    "letters", List.of("text", "none"), List.of(), all.subList(2, all.size()), all.subList(0, 2));
         }
     }
 
@@ -66,6 +77,12 @@ final class NetworksReport extends PeerReport {
     }
 
     private static Trial trial(String row) {
+        if (row.equals(TRANSFORMER + PRIVATE))
+            return Trial.against(
+                    row,
+                    "with DpSgd, to without",
+                    () -> experiment(TRANSFORMER).trainWith(new DpSgd(1, 1)),
+                    () -> experiment(TRANSFORMER));
         return Trial.of(row, "ring(8).gossipSgd()", () -> experiment(row));
     }
 
@@ -102,7 +119,7 @@ final class NetworksReport extends PeerReport {
     String caption() {
         return """
                 Noise in the shape of CIFAR-10, batches of 32, no measurements.
-                relu, tanh, gelu: two 5x5 convolutions with max-pooling, and two dense layers, with this activation.
+                relu, tanh, gelu, mish: two 5x5 convolutions with max-pooling, and two dense layers; mish has no fast path.
                 Exported: written in PyTorch. Private: with DpSgd; Opacus takes the steps and mixes nothing.
                 transformer: on random letters, in batches of 8 passages of 64.
                 """;

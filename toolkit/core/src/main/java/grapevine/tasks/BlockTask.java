@@ -295,7 +295,9 @@ abstract sealed class BlockTask extends DataTask implements PassTask, CommonStar
     @Override
     public NDArray losses(NDArray X, Batch batch) {
         if (further.differ()) return further.byClient(X, batch, 1, BlockTask::losses);
-        Optional<float[]> direct = direct(X, List.of(batch)).map(layers -> layers.losses(X, r -> examples(batch, r)));
+        Optional<float[]> direct = directTraining(X, List.of(batch))
+                .filter(layers -> !layers.wholeBatches())
+                .map(layers -> layers.losses(X, r -> examples(batch, r)));
         float[] losses = direct.orElseGet(() -> lossesOnEngine(X, batch));
         return X.getManager().create(losses, new Shape(losses.length, 1));
     }
@@ -453,7 +455,7 @@ abstract sealed class BlockTask extends DataTask implements PassTask, CommonStar
 
     @Override
     public NDArray gradients(NDArray X, Batch batch, ParameterSubsets trained) {
-        if (network.direct(X).isPresent() || network.program() != null || lossesDiffer(batch))
+        if (directTraining(X, List.of(batch)).isPresent() || lossesDiffer(batch))
             return super.gradients(X, batch, trained);
         trained.check(X);
         try (Learning learning = loss(batch, 0).learn(atOnce())) {
@@ -482,12 +484,17 @@ abstract sealed class BlockTask extends DataTask implements PassTask, CommonStar
     private Optional<NDArray> directly(NDArray X, List<Batch> batches, OptionalDouble learningRate) {
         IntFunction<List<Examples>> steps =
                 r -> batches.stream().map(batch -> examples(batch, r)).toList();
-        return direct(X, batches).map(direct -> direct.learn(X, steps, learningRate));
+        return directTraining(X, batches).map(direct -> direct.learn(X, steps, learningRate));
     }
 
-    private Optional<DirectNetwork> direct(NDArray X, List<Batch> batches) {
-        for (Batch batch : batches) for (int[] drawn : batch.samples()) if (drawn.length == 0) return Optional.empty();
-        return direct(X);
+    private Optional<DirectNetwork> directTraining(NDArray X, List<Batch> batches) {
+        int largest = 0;
+        for (Batch batch : batches)
+            for (int[] drawn : batch.samples()) {
+                if (drawn.length == 0) return Optional.empty();
+                largest = Math.max(largest, drawn.length);
+            }
+        return further.differ() ? Optional.empty() : network.directTraining(X, largest);
     }
 
     Optional<DirectNetwork> direct(NDArray X) {

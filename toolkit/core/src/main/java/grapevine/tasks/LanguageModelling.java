@@ -3,11 +3,10 @@ package grapevine.tasks;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
-import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
-import ai.djl.training.loss.Loss;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
+import grapevine.tasks.blocks.TaskLosses;
 import grapevine.tasks.internal.network.NeededOutputs;
 import grapevine.tasks.models.BlockAdapter.Outputs;
 import grapevine.tasks.models.LanguageModel;
@@ -24,15 +23,6 @@ import java.util.List;
  * <p>F_i is (1) over client i's N passages. Scores: {@code perplexity} and {@code loss}, over all test passages.
  */
 public final class LanguageModelling extends ScoredTask {
-    /** (1). DJL's cross-entropy takes only one label per example on PyTorch. */
-    private static final Loss LOSS = new Loss("nextToken") {
-        @Override
-        public NDArray evaluate(NDList next, NDList logits) {
-            NDArray tokens = next.head().toType(DataType.INT64, false).expandDims(2);
-            return logits.head().logSoftmax(2).gather(tokens, 2).mean().neg();
-        }
-    };
-
     private final int tokensAtOnce;
 
     /**
@@ -51,7 +41,7 @@ public final class LanguageModelling extends ScoredTask {
                         Outputs.EXACT,
                         new Shape(length(data), block == null ? 0 : block.vocabulary()),
                         "logits for each token"),
-                LOSS,
+                TaskLosses.NEXT_TOKEN,
                 engine,
                 seed);
         tokensAtOnce = block.tokensAtOnce();
@@ -88,7 +78,9 @@ public final class LanguageModelling extends ScoredTask {
 
     @Override
     double[] sums(NDArray logits, NDArray next) {
-        double mean = LOSS.evaluate(new NDList(next), new NDList(logits)).getFloat();
+        double mean = TaskLosses.NEXT_TOKEN
+                .evaluate(new NDList(next), new NDList(logits))
+                .getFloat();
         return new double[] {mean * (double) next.size(0)};
     }
 

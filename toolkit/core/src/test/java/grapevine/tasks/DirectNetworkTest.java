@@ -19,6 +19,7 @@ import ai.djl.nn.LambdaBlock;
 import ai.djl.nn.ParallelBlock;
 import ai.djl.nn.SequentialBlock;
 import ai.djl.nn.convolutional.Conv2d;
+import ai.djl.nn.norm.BatchNorm;
 import ai.djl.nn.norm.Dropout;
 import ai.djl.nn.pooling.Pool;
 import ai.djl.nn.recurrent.LSTM;
@@ -38,6 +39,8 @@ import grapevine.tasks.blocks.ChannelDropout;
 import grapevine.tasks.blocks.MaxPool;
 import grapevine.tasks.blocks.TaskLosses;
 import grapevine.tasks.internal.network.Network;
+import grapevine.tasks.models.LanguageModel;
+import grapevine.tasks.transformer.TransformerSizes;
 import java.lang.reflect.Field;
 import java.util.Arrays;
 import java.util.Collections;
@@ -246,6 +249,66 @@ class DirectNetworkTest {
         try (Task task = task(block.get());
                 Task reference = task(new Hidden().add(block.get()))) {
             assertLikeTheEngine(task, reference, 1 + 4 * seed);
+        }
+    }
+
+    /** The images have 14, 15, 16 and 17 lines, so the last four are cut at each place. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3})
+    void aConvolutionThatKeepsItsSizeHasTheGradientsOfTheEngine(int more) {
+        Supplier<Block> block = () -> classifier(
+                Models.conv(17 + more, 1 + more % 2, 1, (1 + more) / 2, true),
+                Models.conv(16 + 9 * more, 3, 1, 1, false),
+                Activation.tanhBlock(),
+                Models.conv(19, 3, 1, 1, false),
+                Pool.avgPool2dBlock(new Shape(2, 2)));
+        try (Task task = task(block.get());
+                Task reference = task(new Hidden().add(block.get()))) {
+            assertLikeTheEngine(task, reference, 1 + 11 * more);
+        }
+    }
+
+    /** A batch of 70 is more than a pass of other networks takes. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3, 70})
+    void batchNormalisationIsThatOfTheEngine(int size) {
+        Supplier<Block> block = () -> classifier(
+                Models.conv(5, 3, 2, 0, false),
+                BatchNorm.builder().optEpsilon(0.1f).build(),
+                Activation.tanhBlock());
+        try (Task task = task(block.get());
+                Task reference = task(new Hidden().add(block.get()))) {
+            assertLikeTheEngine(task, reference, size);
+            assertScoresOfTheEngine(task, reference);
+        }
+    }
+
+    private static Task passages(String name, boolean onEngine) {
+        int length = TransformerSizes.named(name).orElseThrow().context() + 1;
+        Random random = new Random(3);
+        float[] tokens = new float[100 * length];
+        for (int k = 0; k < tokens.length; k++) tokens[k] = random.nextInt(k % 2 == 0 ? 256 : 3);
+        Samples samples = new Samples(tokens, new int[100]);
+        Dataset data = new Dataset("passages", List.of(length), DATA.classes(), samples, samples);
+        System.setProperty(RawMemory.DEVICE_NEUTRAL, String.valueOf(onEngine));
+        try {
+            return new LanguageModelling(data, SHARES, (LanguageModel) Models.named(name), "PyTorch", 0);
+        } finally {
+            System.clearProperty(RawMemory.DEVICE_NEUTRAL);
+        }
+    }
+
+    /** Attention takes 32 queries at a time. */
+    @ParameterizedTest
+    @ValueSource(strings = {"transformer(2, 1, 1, 1)", "transformer(24, 2, 3, 32)", "transformer(20, 1, 2, 71)"})
+    void aTransformerIsThatOfTheEngine(String name) {
+        try (Task task = passages(name, false);
+                Task reference = passages(name, true)) {
+            assertFalse(direct(reference));
+            assertLikeTheEngine(task, reference, 1, 5);
+            assertScoresOfTheEngine(task, reference);
+            NDArray sharp = models(task).mul(4); // far from uniform attention
+            assertNear(reference.gradients(sharp, batch(2, 0)), task.gradients(sharp, batch(2, 0)));
         }
     }
 

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Named.named;
@@ -165,7 +164,6 @@ class LookalikeBlocksTest {
         assertComputedAsWritten(layer);
         try (Network network = network(around(layer.get()))) {
             assertFalse(network.direct(network.row(manager)).isPresent());
-            assertNull(network.program());
             assertEquals(1, network.together(8));
         }
     }
@@ -193,14 +191,14 @@ class LookalikeBlocksTest {
     }
 
     @Test
-    void djlsOwnBlocksAreCompiledOrStacked() {
+    void djlsOwnBlocksAreStacked() {
         for (Block own : List.of(
                 Activation.reluBlock(),
                 Activation.tanhBlock(),
                 Activation.sigmoidBlock(),
                 Blocks.batchFlattenBlock(UNITS)))
             try (Network network = network(around(own))) {
-                assertNotNull(network.program());
+                assertEquals(8, network.together(8));
             }
         for (Block own : List.of(
                 Activation.relu6Block(),

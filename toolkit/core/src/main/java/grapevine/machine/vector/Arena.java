@@ -1,15 +1,19 @@
 package grapevine.machine.vector;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /** A thread's native memory for intermediate results, used like a stack. It keeps its largest size for the next job. */
 public final class Arena {
     private static final ThreadLocal<Arena> OWN = ThreadLocal.withInitial(Arena::new);
     private static final int LINE = 16; // floats
     private static final int GAP = 5 * LINE; // so that matrices of equal size do not evict each other from the cache
+    private static final int LEAST_BLOCK = 1 << 17; // floats
 
-    private Matrix memory = Matrix.allocate(1 << 14), ones = Matrix.allocate(1).set(new float[] {1});
-    private int top;
+    private final List<Matrix> blocks = new ArrayList<>();
+    private Matrix ones = Matrix.allocate(1).set(new float[] {1});
+    private int top; // counts through all blocks
 
     private Arena() {}
 
@@ -20,10 +24,17 @@ public final class Arena {
 
     /** A matrix with any contents. */
     public Matrix matrix(int rows, int columns) {
-        int start = top;
-        top = Math.toIntExact(start + ((long) rows * columns + LINE - 1) / LINE * LINE + GAP);
-        if (top > memory.size()) memory = Matrix.allocate(top + top / 2); // earlier matrices keep the old memory alive
-        return memory.view(start, rows, columns);
+        int size = Math.toIntExact(((long) rows * columns + LINE - 1) / LINE * LINE + GAP);
+        for (int k = 0, begin = 0; ; k++) {
+            if (k == blocks.size())
+                blocks.add(Matrix.allocate(Math.max(size, Math.max(LEAST_BLOCK, begin / 4 / LINE * LINE))));
+            int start = Math.max(0, top - begin), length = blocks.get(k).size();
+            if (size <= length - start) {
+                top = begin + start + size;
+                return blocks.get(k).view(start, rows, columns);
+            }
+            begin = Math.addExact(begin, length);
+        }
     }
 
     /** The same with gaps between long rows, which then begin at cache lines and do not evict each other. */

@@ -83,6 +83,11 @@ public final class LoopBody {
             return compute(Operation.DIVIDE, Scalar.ONE, this, Scalar.ONE, other);
         }
 
+        /** 1 divided by this. */
+        public Value reciprocal() {
+            return compute(Operation.RECIPROCAL, Scalar.ONE, this, Scalar.ONE, null);
+        }
+
         /** The nearest number in [-bound, bound]; NaN stays. */
         public Value clip(float bound) {
             Value above = compute(Operation.AT_LEAST, Scalar.ONE, this, Scalar.of(-bound), null);

@@ -59,7 +59,7 @@ public record ActivationLayer(Function function, float a) implements Layer {
     }
 
     /** The derivative of x s with the gate s = sigmoid(z), from s and x dz/dx. */
-    private static Value gatedSlope(Value s, Value scaled) {
+    static Value gatedSlope(Value s, Value scaled) {
         return s.add(s.mul(s.affine(-1, 1)).mul(scaled));
     }
 

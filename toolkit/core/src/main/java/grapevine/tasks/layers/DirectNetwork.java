@@ -32,6 +32,7 @@ import java.util.function.ObjIntConsumer;
  *
  * @param size the number of parameters, d
  * @param together the most examples in a pass
+ * @param wholeBatches whether it normalises over batches; it can then only {@link #learn}, from batches that fit in a pass
  * @param dropouts its dropout layers, in the order of a pass
  * @param engineMasks whether these get PyTorch's masks, and not those of Java's generator
  * @param clips whether it can compute {@link #clippedSums}
@@ -41,12 +42,15 @@ public record DirectNetwork(
         Objective objective,
         int size,
         int together,
+        boolean wholeBatches,
         List<DropoutLayer> dropouts,
         boolean engineMasks,
         boolean clips) {
     private static final int JOB = 1 << 17; // parameters of the clients that a thread takes at a time
     private static final int TESTED_PASSES = 2, TESTED_MODELS = 8; // of a job
-    private static final Loop SCALE =
+
+    /** Multiplies each row by its scalar argument. */
+    static final Loop SCALE =
             Loop.of(body -> body.load(0).mul(Scalar.argument(0)).store(0));
 
     /** Whether it can compute with these models. */
@@ -170,14 +174,15 @@ public record DirectNetwork(
     }
 
     /**
-     * A model's outputs without dropout, shape (b, outputs), in the manager of the inputs.
+     * A model's outputs without dropout, shape (b, ...), in the manager of the inputs.
      *
      * @param model shape (1, d)
      * @param inputs shape (b, ...), which it {@link #reads}
+     * @param outputs their shape for one example
      */
-    public NDArray outputs(NDArray model, NDArray inputs, int outputs) {
+    public NDArray outputs(NDArray model, NDArray inputs, Shape outputs) {
         int b = (int) inputs.size(0);
-        NDArray all = inputs.getManager().create(new Shape(b, outputs));
+        NDArray all = inputs.getManager().create(new Shape(b).addAll(outputs));
         Matrix parameters = Matrix.rowsOf(model)[0], from = Matrix.of(inputs), to = Matrix.of(all);
         Runnable passes = () -> {
             Job job = new Job(Thread.currentThread());
@@ -328,10 +333,10 @@ public record DirectNetwork(
             if (caller.isInterrupted()) throw new CancellationException();
             Samples samples = examples.samples();
             int[] positions = examples.positions();
-            int width = samples.width(), more = noise.length / positions.length;
+            int width = objective.inputs(samples), more = noise.length / positions.length;
             Matrix rows = arena.matrix(Math.min(most, positions.length - from), width + more);
             for (int e = 0; e < rows.rows(); e++) {
-                rows.write(e, 0, samples.features(), positions[from + e] * width, width);
+                rows.write(e, 0, samples.features(), positions[from + e] * samples.width(), width);
                 if (more > 0) rows.write(e, width, noise, (from + e) * more, more);
             }
             return rows;

@@ -19,13 +19,13 @@ import java.util.function.Consumer;
  */
 final class GradientNorms {
     /** Adds the squares of the operand 0 to the operand 1. */
-    private static final Loop SQUARES = Loop.of(body -> {
+    static final Loop SQUARES = Loop.of(body -> {
         Value x = body.load(0);
         body.load(1).add(x.mul(x)).store(1);
     });
 
     /** Adds the product of the operands 0 and 1 to the operand 2. */
-    private static final Loop PRODUCT =
+    static final Loop PRODUCT =
             Loop.of(body -> body.load(2).add(body.load(0).mul(body.load(1))).store(2));
 
     private final Arena arena;

@@ -19,10 +19,12 @@ import java.util.function.Supplier;
  */
 public final class LayerBuilder {
     private static final int MOST_PARAMETERS = 1 << 24; // each thread may keep a copy
-    private static final int MOST = 1 << 19; // numbers in all outputs for one example; threads keep their room
+    private static final int MOST = 1 << 22; // numbers in all outputs for one example; threads keep their room
     private static final int MOST_UNFOLDED = 1 << 17; // numbers in its unfolded windows; beyond, oneDNN is as fast
+    private static final int MANY_FILTERS = 128; // beside whose products unfolding does not count
 
     private static final int CACHED = 1 << 19; // numbers in the outputs of a pass, if the examples are not too few
+    private static final int WHOLE = 1 << 27; // the same if it must have a whole batch
     private static final int LEAST_EXAMPLES = 16, MOST_EXAMPLES = 64; // of a pass; whole vectors
 
     private final Map<Parameter, Slice> slices;
@@ -33,6 +35,8 @@ public final class LayerBuilder {
     private long windows, unfolded; // numbers in their overlapping windows: in all, and in those that are unfolded
     private final List<DropoutLayer> dropouts = new ArrayList<>();
     private boolean embeds, recurrent; // whether there is an embedding, and an LSTM
+    private boolean single; // whether a pass must have a single example
+    private boolean wholeBatches; // whether it must have all examples of a batch
     private boolean dropsSideBySide; // in several branches of a sum
 
     /**
@@ -48,23 +52,33 @@ public final class LayerBuilder {
     }
 
     /**
-     * The network of all layers that it has made. One for sequences, or with many numbers in its windows, has the engine's masks of dropout,
+     * The network of all layers that it has made. One for sequences, or with many numbers in its windows or outputs, has the engine's masks of dropout,
      * so that saved runs which the engine began go on alike.
      */
     public DirectNetwork network(Layer layers, Objective objective) {
         int size = slices.values().stream().mapToInt(Slice::size).sum();
         if (size > MOST_PARAMETERS) throw UnsupportedLayer.because("the network has more than 16 million parameters");
         int fitting = Integer.highestOneBit((int) (CACHED / numbers));
-        int together = Math.max(LEAST_EXAMPLES, Math.min(MOST_EXAMPLES, fitting));
+        int together = single ? 1 : Math.max(LEAST_EXAMPLES, Math.min(MOST_EXAMPLES, fitting));
+        if (wholeBatches) together = (int) (WHOLE / numbers);
+        if (wholeBatches && !dropouts.isEmpty())
+            throw UnsupportedLayer.because("the network has both batch normalisation and dropout");
         boolean sequences = embeds || recurrent;
-        boolean engineMasks = (sequences || windows > MOST_UNFOLDED) && !dropouts.isEmpty();
+        boolean engineMasks = (sequences || windows > MOST_UNFOLDED || numbers > CACHED) && !dropouts.isEmpty();
         if (engineMasks && dropsSideBySide)
             throw UnsupportedLayer.because("the network has dropout in branches side by side");
         Sequence all = Sequence.simplified(layers);
         if (embeds && !(all.layers().get(0) instanceof LookupLayer))
             throw UnsupportedLayer.because("its embedding is not its first layer");
         return new DirectNetwork(
-                all, objective, size, together, List.copyOf(dropouts), engineMasks, !engineMasks && !sequences);
+                all,
+                objective,
+                size,
+                together,
+                wholeBatches,
+                List.copyOf(dropouts),
+                engineMasks,
+                !engineMasks && !sequences);
     }
 
     /** The shape of one example after the layers so far. */
@@ -86,7 +100,7 @@ public final class LayerBuilder {
     public Layer dense(Parameter weights, Parameter biases) {
         unless(shape.dimension() == 1, "gets examples that are not flat");
         return weighted(
-                weights,
+                List.of(weights),
                 biases,
                 Patches.flat((int) shape.size()),
                 new Shape(sides(weights).get(0)));
@@ -103,22 +117,28 @@ public final class LayerBuilder {
                     (int) shape.get(k + 1), (int) kernel.get(k + 2), (int) stride.get(k), (int) padding.get(k), (int)
                             dilation.get(k));
         Patches patches = new Patches((int) shape.get(0), axes[0], axes[1]);
-        return weighted(weights, biases, patches, new Shape(kernel.get(0), axes[0].outputs(), axes[1].outputs()));
+        return weighted(
+                List.of(weights), biases, patches, new Shape(kernel.get(0), axes[0].outputs(), axes[1].outputs()));
     }
 
-    private Layer weighted(Parameter weights, Parameter biases, Patches patches, Shape output) {
-        int filters = (int) output.get(0), start = offset(weights, (long) filters * patches.size());
+    /** Takes the weights in parts that follow each other in the model. */
+    private Layer weighted(List<Parameter> weights, Parameter biases, Patches patches, Shape output) {
+        int filters = (int) output.get(0), start = slice(weights.getFirst()).offset(), end = start;
+        for (Parameter part : weights) {
+            unless(offset(part, sides(part).get(0) * patches.size()) == end, "has weights that lie apart");
+            end += slice(part).size();
+        }
         ConvolutionLayer layer =
                 new ConvolutionLayer(patches, filters, start, biases == null ? -1 : offset(biases, filters), !trained);
         trained = true;
-        boolean wide = WideConvolutionLayer.suits(layer);
+        boolean winograd = WinogradLayer.suits(layer), wide = WideConvolutionLayer.suits(layer);
         long overlapping = patches.overlap() ? (long) patches.size() * patches.pixels() : 0;
         windows += overlapping;
-        if (!wide) unfolded += overlapping;
+        if (!winograd && !wide && filters < MANY_FILTERS) unfolded += overlapping;
         if (unfolded > MOST_UNFOLDED)
             throw UnsupportedLayer.because(
                     "its convolutions have over 130,000 numbers in their windows for one example");
-        return making(output, wide ? new WideConvolutionLayer(layer) : layer);
+        return making(output, winograd ? new WinogradLayer(layer) : wide ? new WideConvolutionLayer(layer) : layer);
     }
 
     /**
@@ -163,14 +183,58 @@ public final class LayerBuilder {
         return new Sequence(all);
     }
 
+    /** Swaps the two axes of an example. Passes then have a single example. */
+    public Layer transposition() {
+        single = true;
+        return making(new Shape(shape.get(1), shape.get(0)), new TransposeLayer((int) shape.get(0)));
+    }
+
+    /** Dense layers without biases for each token of an example of the shape (channels, tokens); their outputs are stacked. */
+    public Layer projections(List<Parameter> weights) {
+        Patches tokens =
+                new Patches((int) shape.get(0), Patches.Axis.tiles((int) shape.get(1), 1), Patches.Axis.tiles(1, 1));
+        long filters = weights.stream().mapToLong(part -> sides(part).get(0)).sum();
+        return weighted(weights, null, tokens, new Shape(filters, shape.get(1)));
+    }
+
+    /** RMS normalisation of each token of an example of the shape (channels, tokens). */
+    public Layer rmsNorm(float epsilon, Parameter gamma) {
+        return making(shape, new RmsNormLayer((int) shape.get(0), epsilon, offset(gamma, shape.get(0))));
+    }
+
+    /** Causal self-attention for stacked queries, keys and values, with a rotary frequency for each two channels of a head. */
+    public Layer attention(int heads, List<Double> frequencies) {
+        long tokens = shape.get(1);
+        numbers += heads * tokens * tokens / 2;
+        return making(new Shape(shape.get(0) / 3, tokens), new AttentionLayer(heads, frequencies, (int) tokens));
+    }
+
+    /** The first half of the channels, after SiLU, times the second. */
+    public Layer gate() {
+        return making(new Shape(shape.get(0) / 2).addAll(shape.slice(1)), new GateLayer());
+    }
+
     /** Group normalisation, with a gamma and a beta for each channel. */
     public Layer groupNorm(int groups, float epsilon, Parameter gamma, Parameter beta) {
+        return normalisation(groups, false, epsilon, gamma, beta);
+    }
+
+    /** Batch normalisation of images, as in training. */
+    public Layer batchNorm(float epsilon, Parameter gamma, Parameter beta) {
+        unless(shape.dimension() == 3 && shape.size() > shape.get(0), "normalises something other than images");
+        wholeBatches = true;
+        return normalisation((int) shape.get(0), true, epsilon, gamma, beta);
+    }
+
+    private Layer normalisation(int groups, boolean wholeBatch, float epsilon, Parameter gamma, Parameter beta) {
         int channels = (int) shape.get(0);
         unless(gamma != null && beta != null, "learns no scale and shift");
         unless(groups > 0 && channels % groups == 0, "has groups that do not divide its channels");
         trained = true;
         return making(
-                shape, new GroupNormLayer(channels, groups, epsilon, offset(gamma, channels), offset(beta, channels)));
+                shape,
+                new NormalisationLayer(
+                        channels, groups, wholeBatch, epsilon, offset(gamma, channels), offset(beta, channels)));
     }
 
     /** Dropout of single numbers, or of whole channels. */
@@ -205,7 +269,7 @@ public final class LayerBuilder {
     private Layer making(Shape output, Layer layer) {
         shape = output;
         numbers += output.size();
-        if (numbers > MOST) throw UnsupportedLayer.because("its layers give over 500,000 numbers for one example");
+        if (numbers > MOST) throw UnsupportedLayer.because("its layers give over 4 million numbers for one example");
         return layer;
     }
 

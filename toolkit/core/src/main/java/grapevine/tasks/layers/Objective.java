@@ -13,6 +13,11 @@ public interface Objective {
     /** Replaces the outputs by the derivatives of the loss at them, times the factor. */
     void derivatives(float[] outputs, Samples samples, int position, float factor);
 
+    /** How many of an example's first features the network gets. */
+    default int inputs(Samples samples) {
+        return samples.width();
+    }
+
     /** The random inputs that follow the features, equally many for each example in turn. */
     default float[] noise(Examples examples) {
         return new float[0];

@@ -3,6 +3,7 @@ package grapevine.tasks.models;
 import ai.djl.ndarray.NDList;
 import ai.djl.nn.LambdaBlock;
 import ai.djl.nn.ParallelBlock;
+import ai.djl.nn.norm.BatchNorm;
 import ai.djl.nn.norm.Dropout;
 import ai.djl.nn.recurrent.RecurrentBlock;
 import java.lang.reflect.Field;
@@ -51,6 +52,11 @@ public final class BlockFields {
     /** A setting of a recurrent block, by the name of its field. */
     public static <T> Optional<T> setting(RecurrentBlock block, String name, Class<T> type) {
         return read(block, RecurrentBlock.class, name, type);
+    }
+
+    /** A setting of batch normalisation, by the name of its field. */
+    public static <T> Optional<T> setting(BatchNorm block, String name, Class<T> type) {
+        return read(block, BatchNorm.class, name, type);
     }
 
     /** The values that a lambda holds, which may be null. It must not be one of the JDK's. */

@@ -12,11 +12,12 @@ import ai.djl.training.initializer.Initializer;
 import ai.djl.training.initializer.NormalInitializer;
 import ai.djl.util.PairList;
 import grapevine.machine.TorchScript;
+import grapevine.tasks.layers.DirectBlock;
 import java.util.ArrayList;
 import java.util.List;
 
 /** A layer that is one TorchScript function of its input x and its parameters, named without their ending ".weight". */
-abstract class ScriptLayer extends AbstractBlock {
+abstract class ScriptLayer extends AbstractBlock implements DirectBlock {
     private static final float DEVIATION = 0.02f; // of initial weights, as in the library transformers
 
     private TorchScript script;
@@ -28,6 +29,11 @@ abstract class ScriptLayer extends AbstractBlock {
     /** The named tensors that it takes besides its input and its parameters. */
     NDList constants(NDManager manager) {
         return new NDList();
+    }
+
+    /** Its parameters from one position to before another, in the order in which they were added. */
+    final List<Parameter> own(int from, int to) {
+        return List.copyOf(parameters.values()).subList(from, to);
     }
 
     final void addMatrix(String name, long rows, long columns) {

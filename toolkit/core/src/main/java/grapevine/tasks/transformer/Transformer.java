@@ -12,6 +12,11 @@ import ai.djl.nn.Block;
 import ai.djl.nn.ParameterList;
 import ai.djl.training.ParameterStore;
 import ai.djl.util.PairList;
+import grapevine.tasks.layers.DirectBlock;
+import grapevine.tasks.layers.Layer;
+import grapevine.tasks.layers.LayerBuilder;
+import grapevine.tasks.layers.Sequence;
+import grapevine.tasks.layers.UnsupportedLayer;
 import grapevine.tasks.models.FeatureBlock;
 import grapevine.tasks.models.LanguageModel;
 import grapevine.tasks.models.ParameterNames;
@@ -32,7 +37,7 @@ import java.util.function.ToIntFunction;
  *   x = x + attention(rmsNorm(x)),    x = x + feedForward(rmsNorm(x))        in each layer        (1)
  * </pre>
  */
-public final class Transformer extends AbstractBlock implements LanguageModel, FeatureBlock {
+public final class Transformer extends AbstractBlock implements LanguageModel, FeatureBlock, DirectBlock {
     private static final int NUMBERS_AT_ONCE = 1 << 20; // tokens * width * layers; each takes about 130 bytes
 
     /** One half of (1). */
@@ -118,6 +123,25 @@ public final class Transformer extends AbstractBlock implements LanguageModel, F
         NDList features = norm.forward(store, new NDList(x), training);
         found.addAll(features);
         return logits.forward(store, features, training);
+    }
+
+    @Override
+    public Layer layers(LayerBuilder builder) {
+        List<Layer> all = new ArrayList<>(List.of(direct(builder, embedding)));
+        for (Residual residual : residuals)
+            all.add(builder.sum(
+                    List.of(() -> direct(builder), () -> direct(builder, residual.norm(), residual.branch())))); // (1)
+        all.add(direct(builder, norm, logits));
+        return new Sequence(all);
+    }
+
+    private static Layer direct(LayerBuilder builder, Block... blocks) {
+        List<Layer> all = new ArrayList<>();
+        for (Block block : blocks) {
+            if (!(block instanceof ScriptLayer known)) throw new UnsupportedLayer("has a mixture of experts");
+            all.add(known.layers(builder));
+        }
+        return new Sequence(all);
     }
 
     @Override

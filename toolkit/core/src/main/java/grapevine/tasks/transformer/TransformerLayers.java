@@ -6,11 +6,14 @@ import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Block;
 import ai.djl.nn.Parameter;
 import ai.djl.training.initializer.Initializer;
+import grapevine.tasks.layers.Layer;
+import grapevine.tasks.layers.LayerBuilder;
+import grapevine.tasks.layers.Sequence;
 import grapevine.tasks.models.EmbeddingBlock;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The layers of a {@link Transformer} as DJL blocks for PyTorch. None has a bias. */
+/** The layers of a {@link Transformer} as DJL blocks for PyTorch, and as direct layers. None has a bias. */
 public final class TransformerLayers {
     private static final double EPSILON = 1e-6, ROTARY_BASE = 10_000;
 
@@ -33,26 +36,37 @@ public final class TransformerLayers {
             return LayerCode.gated("torch.linear(x, gate_proj)", "torch.linear(x, up_proj)")
                     + "\nreturn torch.linear(h, down_proj)";
         }
+
+        @Override
+        public Layer layers(LayerBuilder builder) {
+            return new Sequence(
+                    List.of(builder.projections(own(0, 2)), builder.gate(), builder.projections(own(2, 3))));
+        }
     }
 
     /** Causal self-attention with rotary positions, (1) of {@link LayerCode}. */
     static final class Attention extends ScriptLayer {
+        private final int heads;
         private final int headWidth;
         private final int context;
 
         Attention(TransformerSizes sizes) {
+            heads = sizes.heads();
             headWidth = sizes.width() / sizes.heads();
             context = sizes.context();
             for (String name : List.of("q", "k", "v", "o"))
                 addMatrix(name + "_proj.weight", sizes.width(), sizes.width());
         }
 
-        @Override
-        NDList constants(NDManager manager) {
-            List<Double> frequencies = IntStream.range(0, headWidth / 2)
+        private List<Double> frequencies() {
+            return IntStream.range(0, headWidth / 2)
                     .mapToObj(k -> Math.pow(ROTARY_BASE, -2.0 * k / headWidth))
                     .toList();
-            NDList rotation = LayerCode.rotation(manager, frequencies, 0, context);
+        }
+
+        @Override
+        NDList constants(NDManager manager) {
+            NDList rotation = LayerCode.rotation(manager, frequencies(), 0, context);
             rotation.get(0).setName("cosines");
             rotation.get(1).setName("sines");
             return rotation;
@@ -68,6 +82,14 @@ public final class TransformerLayers {
                     LayerCode.attention(name -> "torch.linear(h, " + name + "_proj)", headWidth, true, false),
                     "return torch.linear(h, o_proj)");
         }
+
+        @Override
+        public Layer layers(LayerBuilder builder) {
+            return new Sequence(List.of(
+                    builder.projections(own(0, 3)),
+                    builder.attention(heads, frequencies()),
+                    builder.projections(own(3, 4))));
+        }
     }
 
     static final class RmsNorm extends ScriptLayer {
@@ -81,6 +103,11 @@ public final class TransformerLayers {
         @Override
         String code() {
             return "return " + LayerCode.rmsNorm("x", "weight", width, EPSILON);
+        }
+
+        @Override
+        public Layer layers(LayerBuilder builder) {
+            return builder.rmsNorm((float) EPSILON, own(0, 1).getFirst());
         }
     }
 
@@ -96,6 +123,13 @@ public final class TransformerLayers {
         @Override
         String code() {
             return LayerCode.LOOK_UP;
+        }
+
+        @Override
+        public Layer layers(LayerBuilder builder) {
+            Layer lookUp = builder.embedding(
+                    own(0, 1).getFirst(), -1, token -> "a transformer needs bytes as tokens, got " + token);
+            return new Sequence(List.of(lookUp, builder.transposition()));
         }
 
         @Override
@@ -116,6 +150,11 @@ public final class TransformerLayers {
         @Override
         String code() {
             return "return torch.linear(x, weight)";
+        }
+
+        @Override
+        public Layer layers(LayerBuilder builder) {
+            return new Sequence(List.of(builder.projections(own(0, 1)), builder.transposition()));
         }
 
         @Override

@@ -12,6 +12,7 @@ import ai.djl.nn.Parameter;
 import ai.djl.nn.SequentialBlock;
 import ai.djl.nn.convolutional.Conv2d;
 import ai.djl.nn.core.Linear;
+import ai.djl.nn.norm.BatchNorm;
 import ai.djl.nn.norm.Dropout;
 import ai.djl.nn.recurrent.LSTM;
 import ai.djl.training.loss.Loss;
@@ -33,6 +34,7 @@ import grapevine.tasks.layers.FunctionTrace;
 import grapevine.tasks.layers.Layer;
 import grapevine.tasks.layers.LayerBuilder;
 import grapevine.tasks.layers.NegativeElbo;
+import grapevine.tasks.layers.NextToken;
 import grapevine.tasks.layers.Objective;
 import grapevine.tasks.layers.OneLogitLayer;
 import grapevine.tasks.layers.Sequence;
@@ -42,6 +44,7 @@ import grapevine.tasks.layers.UnsupportedLayer;
 import grapevine.tasks.layers.VaeLayer;
 import grapevine.tasks.models.BlockAdapter;
 import grapevine.tasks.models.BlockFields;
+import grapevine.tasks.models.LanguageModel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,6 +90,8 @@ final class DirectLayers {
         } else if (loss == TaskLosses.CROSS_ENTROPY) return new CrossEntropy();
         else if (loss == TaskLosses.BINARY_CROSS_ENTROPY) return new BinaryCrossEntropy();
         else if (loss == TaskLosses.SQUARED_ERROR) return new SquaredError();
+        else if (loss == TaskLosses.NEXT_TOKEN && block instanceof LanguageModel model)
+            return new NextToken(model.vocabulary());
         throw UnsupportedLayer.because("only the engine has the loss of this task");
     }
 
@@ -120,6 +125,7 @@ final class DirectLayers {
         if (block instanceof GroupNorm norm)
             return builder.groupNorm(
                     norm.groups(), GroupNorm.EPSILON, parameter(block, "gamma"), parameter(block, "beta"));
+        if (type == BatchNorm.class) return batchNorm((BatchNorm) block);
         if (type == Dropout.class) return builder.dropout(readable(BlockFields.rate((Dropout) block)), false);
         if (block instanceof ChannelDropout channels) return builder.dropout(channels.rate(), true);
         return builder.add(function(block, builder.shape()));
@@ -154,6 +160,16 @@ final class DirectLayers {
                 block.getStride(),
                 block.getPadding(),
                 block.getDilation());
+    }
+
+    private Layer batchNorm(BatchNorm block) {
+        unless(
+                readable(BlockFields.setting(block, "axis", Integer.class)) == 1,
+                "normalises another axis than the channels");
+        return builder.batchNorm(
+                readable(BlockFields.setting(block, "epsilon", Float.class)),
+                parameter(block, "gamma"),
+                parameter(block, "beta"));
     }
 
     private Layer lstm(LSTM block) {

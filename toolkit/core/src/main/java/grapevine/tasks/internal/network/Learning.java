@@ -52,7 +52,7 @@ public final class Learning implements AutoCloseable {
         this.network = network;
         engine = network.manager().getEngine();
         name = engine.getEngineName();
-        boolean deterministic = compiled() || (ownLoss == null && Boolean.FALSE.equals(network.draws()));
+        boolean deterministic = ownLoss == null && Boolean.FALSE.equals(network.draws());
         if (!deterministic || !Parallel.concurrent(name)) lock();
     }
 
@@ -144,7 +144,7 @@ public final class Learning implements AutoCloseable {
             open.remove(lesson.scope());
             lesson.scope().close();
         };
-        if (draws(lessons) && atOnce < Integer.MAX_VALUE) Parallel.inOrder(name, jobs, job);
+        if (jobs > 0 && draws(lessons) && atOnce < Integer.MAX_VALUE) Parallel.inOrder(name, jobs, job);
         else Parallel.each(name, jobs, job);
     }
 
@@ -171,29 +171,14 @@ public final class Learning implements AutoCloseable {
     }
 
     private void write(Lesson lesson, NDArray all, NDIndex clients, OptionalDouble learningRate) {
-        if (!compiled()) {
-            NDArray G = gradients(lesson);
-            all.set(
-                    clients,
-                    learningRate.isEmpty()
-                            ? G
-                            : G.muli(-learningRate.getAsDouble()).addi(lesson.rows()));
-            return;
-        }
-        NDArray R = all.get(clients); // on PyTorch a view, not a copy
-        R.attach(lesson.scope());
-        if (learningRate.isEmpty()) network.program().gradients(lesson, R);
-        else network.program().descend(lesson, R, learningRate.getAsDouble());
-    }
-
-    /** A program knows only the network's own loss. */
-    private boolean compiled() {
-        return ownLoss == null && network.program() != null;
+        NDArray G = gradients(lesson);
+        all.set(
+                clients,
+                learningRate.isEmpty() ? G : G.muli(-learningRate.getAsDouble()).addi(lesson.rows()));
     }
 
     /** Whether a layer draws random numbers, such as dropout: then two seeds give two answers. */
     private boolean draws(Lessons lessons) {
-        if (compiled()) return false;
         if (network.draws() == null)
             Parallel.inOrder(name, 1, k -> {
                 Lesson lesson = lessons.of(0, 1);

@@ -71,8 +71,6 @@ public final class Network implements AutoCloseable {
     private final int outputs; // for one example
     private final Shape input;
     private LayerChain chain; // found when first needed
-    private Program program;
-    private boolean programTried;
     private volatile Boolean draws;
 
     /**
@@ -94,7 +92,6 @@ public final class Network implements AutoCloseable {
         adapter = needed == null
                 ? BlockAdapter.plain(block, made[0].slice(1))
                 : needed.adapter(block, input.get(0), made);
-        programTried = needed == null;
         layout = new Layout(slices());
         untrained = new UntrainedParameters(block);
         stack = untrained.isEmpty() ? Stack.of(block) : null;
@@ -104,8 +101,7 @@ public final class Network implements AutoCloseable {
         } catch (UnsupportedLayer unsupported) {
             notDirect = unsupported.getMessage();
         }
-        if (direct == null) program();
-        channelsLast = direct == null
+        channelsLast = (direct == null || direct.wholeBatches())
                 && manager.getEngine().getEngineName().equals("PyTorch")
                 && ChannelsLast.suits(block, input)
                 && TorchScript.oneDnn(manager);
@@ -155,18 +151,16 @@ public final class Network implements AutoCloseable {
             throw UnsupportedLayer.because("the model takes its channels last");
         Shape example = InputLayout.shape(block, input).slice(1);
         DirectNetwork layers = DirectLayers.of(block, trained(), example, adapter.oneLogit(), loss, manager);
-        if (!untrained.isEmpty()) throw UnsupportedLayer.because("the model has frozen parameters");
-        if (!givesTheOutputs((row, examples) -> layers.outputs(row, examples, outputs), layers.vocabulary()))
-            throw UnsupportedLayer.because("its outputs would differ from the engine's");
+        if (untrained.hasFrozen()) throw UnsupportedLayer.because("the model has frozen parameters");
+        if (!givesTheOutputs(layers)) throw UnsupportedLayer.because("its outputs would differ from the engine's");
         return layers;
     }
 
     /** How its gradients are computed, and why not faster. */
     public String gradientPath() {
         if (direct != null) return "computed directly";
-        String engine = manager.getEngine().getEngineName();
-        return (program() != null ? "computed as one compiled program by " : "computed layer by layer by ") + engine
-                + ", and not directly, because " + notDirect;
+        return "computed layer by layer by " + manager.getEngine().getEngineName() + ", and not directly, because "
+                + notDirect;
     }
 
     /** Draws the initial model, and returns the shapes of its outputs. */
@@ -211,14 +205,9 @@ public final class Network implements AutoCloseable {
         }
     }
 
-    /**
-     * Whether a faster form gives the block's outputs for two random examples: known layers may get shapes for which it
-     * was not written.
-     *
-     * @param faster from a model and the examples
-     * @param vocabulary the features are whole numbers below it; empty: any numbers
-     */
-    private boolean givesTheOutputs(BinaryOperator<NDArray> faster, OptionalInt vocabulary) {
+    /** Whether it gives the block's outputs for two random examples: known layers may get shapes for which it was not written. */
+    private boolean givesTheOutputs(DirectNetwork layers) {
+        OptionalInt vocabulary = layers.vocabulary();
         try (NDManager scope = manager.newSubManager()) {
             SplittableRandom noise = new SplittableRandom(0);
             Shape two = new Shape(2).addAll(input.slice(1));
@@ -227,9 +216,9 @@ public final class Network implements AutoCloseable {
                 numbers[k] =
                         vocabulary.isPresent() ? noise.nextInt(vocabulary.getAsInt()) : (float) noise.nextDouble(-1, 1);
             NDArray examples = scope.create(numbers, two), row = row(scope);
-            float[] said =
-                    adapter.forward(parameters(row, scope), examples, false).toFloatArray();
-            return near(said, faster.apply(row, examples).toFloatArray());
+            float[] said = adapter.forward(parameters(row, scope), examples, layers.wholeBatches())
+                    .toFloatArray();
+            return near(said, layers.outputs(row, examples, adapter.shape()).toFloatArray());
         } catch (EngineException differs) {
             return false; // a shape does not fit, so the block itself is used
         }
@@ -244,11 +233,6 @@ public final class Network implements AutoCloseable {
 
     /** Seeds the engine's random numbers, used for the initial model and by layers such as dropout. */
     public void seed(long seed) {
-        seed(manager, seed);
-    }
-
-    /** The same for the engine of this manager. */
-    static void seed(NDManager manager, long seed) {
         manager.getEngine().setRandomSeed(Long.hashCode(seed));
     }
 
@@ -372,7 +356,13 @@ public final class Network implements AutoCloseable {
 
     /** What computes these models without the engine's operators; empty if nothing does. */
     public Optional<DirectNetwork> direct(NDArray X) {
-        return Optional.ofNullable(direct).filter(layers -> layers.takes(X));
+        return Optional.ofNullable(direct).filter(layers -> layers.takes(X) && !layers.wholeBatches());
+    }
+
+    /** The same only for gradients, on batches of at most this size. */
+    public Optional<DirectNetwork> directTraining(NDArray X, int batch) {
+        return Optional.ofNullable(direct)
+                .filter(layers -> layers.takes(X) && (!layers.wholeBatches() || batch <= layers.together()));
     }
 
     /** The masks of dropout that the task's own loss gets in a lesson of one client; none if they are the engine's. */
@@ -381,16 +371,6 @@ public final class Network implements AutoCloseable {
                 .filter(layers -> !layers.engineMasks())
                 .map(layers -> layers.masks((int) lesson.examples().size(0), lesson.seed(), lesson.scope()))
                 .orElse(List.of());
-    }
-
-    /** The compiled program that replaces the block; null if there is none. */
-    public synchronized Program program() {
-        if (!programTried && untrained.isEmpty() && adapter.isPlain()) {
-            Program written = Program.of(Stack.layers(block), stack != null, layout, loss, manager);
-            if (written != null && givesTheOutputs(written::answer, OptionalInt.empty())) program = written;
-        }
-        programTried = true;
-        return program;
     }
 
     /** Starts computing gradients, with at most this many examples in one pass. Other threads may have to wait until it is closed. */
@@ -482,8 +462,7 @@ public final class Network implements AutoCloseable {
     /** The block's output for a batch with one client's parameters, shape (1, d), not in training mode. */
     public NDArray answer(NDArray row, NDArray examples) {
         if (direct(row).isPresent() && DirectNetwork.reads(examples, input.slice(1)))
-            return direct.outputs(row, examples, outputs);
-        if (program() != null) return program().answer(row, examples);
+            return direct.outputs(row, examples, adapter.shape());
         return pass(parameters(row, examples.getManager()), examples, false);
     }
 

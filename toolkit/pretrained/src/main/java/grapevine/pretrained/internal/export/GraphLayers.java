@@ -179,6 +179,11 @@ final class GraphLayers {
                         (float) number(node, "eps"),
                         parameter(node, "weight"),
                         parameter(node, "bias"));
+            case "batch_norm" -> {
+                unless(node.get("training").equals(true), "normalises with stored statistics");
+                yield builder.batchNorm(
+                        (float) number(node, "eps"), parameter(node, "weight"), parameter(node, "bias"));
+            }
             case "relu" -> activation(Function.RELU, 0);
             case "leaky_relu" -> activation(Function.LEAKY_RELU, number(node, "negative_slope"));
             case "tanh" -> activation(Function.TANH, 0);

@@ -17,32 +17,26 @@ import ai.djl.nn.core.Linear;
 import ai.djl.nn.norm.Dropout;
 import ai.djl.training.loss.Loss;
 import grapevine.core.Engines;
-import grapevine.fixtures.TestEngines;
-import grapevine.machine.Parallel;
 import grapevine.tasks.blocks.ChannelDropout;
 import grapevine.tasks.blocks.MaxPool;
 import grapevine.tasks.blocks.TaskLosses;
 import grapevine.tasks.internal.network.Learning;
 import grapevine.tasks.internal.network.Lesson;
 import grapevine.tasks.internal.network.Network;
-import grapevine.tasks.internal.network.Program;
-import grapevine.tasks.internal.network.Stack;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Random;
-import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A program computes what the block's layers would have computed one by one. */
-class ProgramTest {
+/** A network computes what its block's layers would have computed one by one, also for several clients at once. */
+class NetworkTest {
     private static final List<Integer> IMAGE = List.of(2, 14, 15);
     private static final int BATCH = 5, CLASSES = 3;
 
@@ -186,13 +180,12 @@ class ProgramTest {
     @ParameterizedTest
     @MethodSource("blocks")
     @Tag("slow")
-    void aProgramComputesTheGradientsAndAnswersOfItsLayers(String name) {
+    void aNetworkComputesTheGradientsAndAnswersOfItsLayers(String name) {
         for (int clients : new int[] {1, 3})
             try (NDManager manager = Engines.manager("PyTorch");
                     Network known = network(manager, BLOCKS.get(name).get());
                     Network hidden =
                             network(manager, new Hidden().add(BLOCKS.get(name).get()))) {
-                assertTrue(known.program() != null && hidden.program() == null);
                 assertNear(
                         gradients(manager, hidden, clients, classes(manager, clients)),
                         gradients(manager, known, clients, classes(manager, clients)));
@@ -200,7 +193,7 @@ class ProgramTest {
                         examples = manager.randomUniform(0, 1, new Shape(BATCH, 2, 14, 15));
                 assertNear(
                         hidden.answer(row, examples).toFloatArray(),
-                        known.program().answer(row, examples).toFloatArray());
+                        known.answer(row, examples).toFloatArray());
             }
     }
 
@@ -234,21 +227,14 @@ class ProgramTest {
             pixels[width + 3] = Float.NaN; // of the second example
             NDArray broken = manager.create(model, new Shape(1, d)),
                     examples = manager.ones(new Shape(BATCH, 2, 14, 15));
-            for (BinaryOperator<NDArray> answer : waysToAnswer(network)) {
-                for (int x = 0; x < BATCH; x++)
-                    assertTrue(Float.isNaN(
-                            answer.apply(broken, examples).get(x).sum().getFloat()));
-                float[] answers = answer.apply(network.row(manager), manager.create(pixels, examples.getShape()))
-                        .toFloatArray();
-                assertTrue(Float.isFinite(answers[0]), "the first example is whole");
-                assertTrue(Float.isNaN(answers[CLASSES]), "the second is not");
-            }
+            for (int x = 0; x < BATCH; x++)
+                assertTrue(Float.isNaN(
+                        network.answer(broken, examples).get(x).sum().getFloat()));
+            float[] answers = network.answer(network.row(manager), manager.create(pixels, examples.getShape()))
+                    .toFloatArray();
+            assertTrue(Float.isFinite(answers[0]), "the first example is whole");
+            assertTrue(Float.isNaN(answers[CLASSES]), "the second is not");
         }
-    }
-
-    /** The network's own way is the direct one, where there is one. */
-    private static List<BinaryOperator<NDArray>> waysToAnswer(Network network) {
-        return List.of(network::answer, network.program()::answer);
     }
 
     @ParameterizedTest
@@ -264,69 +250,27 @@ class ProgramTest {
                 float[] shifted = new float[before + numbers.length];
                 System.arraycopy(numbers, 0, shifted, before, numbers.length);
                 NDArray elsewhere = manager.create(shifted).get(before + ":").reshape(1, -1);
-                for (BinaryOperator<NDArray> answer : waysToAnswer(network))
-                    assertArrayEquals(
-                            answer.apply(row, examples).toFloatArray(),
-                            answer.apply(elsewhere, examples).toFloatArray());
+                assertArrayEquals(
+                        network.answer(row, examples).toFloatArray(),
+                        network.answer(elsewhere, examples).toFloatArray());
             }
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"linear", "mlp(6)"})
-    void numbersArePredictedByProgramsToo(String model) {
+    void numbersArePredictedForSeveralClientsAtOnceToo(String model) {
         try (NDManager manager = Engines.manager("PyTorch");
                 Network known = network(manager, Models.named(model, IMAGE, 2), 2, TaskLosses.SQUARED_ERROR);
                 Network hidden = network(
                         manager, new Hidden().add(Models.named(model, IMAGE, 2)), 2, TaskLosses.SQUARED_ERROR)) {
             NDArray targets = manager.arange(3 * BATCH * 2).div(10f).sin().reshape(3 * BATCH, 2);
-            assertTrue(known.program() != null && hidden.program() == null);
             assertNear(gradients(manager, hidden, 3, targets), gradients(manager, known, 3, targets));
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({"convNet, true", "resNet8, false"})
-    void onlyChainsOfKnownLayersHaveOne(String model, boolean known) {
-        List<Integer> image = List.of(2, 16, 16);
-        try (NDManager manager = Engines.manager("PyTorch");
-                Network network = Networks.of(
-                        manager,
-                        Models.named(model, image, CLASSES),
-                        new Shape(1, 2, 16, 16),
-                        new Shape(1, CLASSES),
-                        "answers",
-                        TaskLosses.CROSS_ENTROPY,
-                        3)) {
-            assertEquals(known, network.program() != null);
-        }
-    }
-
-    /** As on a GPU, or on a processor that oneDNN does not know. */
-    @ParameterizedTest
-    @MethodSource("blocks")
-    void withoutOneDnnTheGradientsAreTheSame(String name) {
-        Block block = BLOCKS.get(name).get();
-        try (NDManager manager = Engines.manager("PyTorch");
-                Network network = network(manager, block)) {
-            List<Block> layers = Stack.layers(block);
-            NDArray row = network.row(manager), examples = manager.randomUniform(0, 1, new Shape(BATCH, 2, 14, 15));
-            Lesson lesson = new Lesson(manager, row, examples, classes(manager, 1), 0);
-            float[][] gradients = new float[2][];
-            Parallel.each("PyTorch", 1, job -> {
-                for (boolean oneDnn : new boolean[] {false, true}) {
-                    NDArray G = manager.create(row.getShape());
-                    Program.of(layers, false, network.layout(), TaskLosses.CROSS_ENTROPY, manager, oneDnn)
-                            .gradients(lesson, G);
-                    gradients[oneDnn ? 1 : 0] = G.toFloatArray();
-                }
-            });
-            assertNear(gradients[0], gradients[1]);
-        }
-    }
-
     @Test
-    void layersWithAKnownNameAndAnotherMeaningHaveNone() {
+    void layersWithAKnownNameAndAnotherMeaningAreComputedOneClientAtATime() {
         List<Supplier<Block>> others = List.of(
                 () -> dense(LambdaBlock.singleton(hidden -> hidden.mul(2), "ReLU")),
                 () -> new SequentialBlock() // which flattens to whole batches of 60
@@ -337,28 +281,11 @@ class ProgramTest {
         for (Supplier<Block> other : others)
             try (NDManager manager = Engines.manager("PyTorch");
                     Network network = network(manager, other.get())) {
-                assertEquals(null, network.program());
+                assertEquals(1, network.together(8));
                 assertEquals(
                         BATCH * CLASSES,
                         network.answer(network.row(manager), manager.ones(new Shape(BATCH, 2, 14, 15)))
                                 .size());
             }
-    }
-
-    @Test
-    void otherEnginesHaveNone() {
-        TestEngines.assumeMxnet();
-        try (NDManager mxnet = Engines.manager("MXNet");
-                Network network = network(mxnet, Models.softmax(CLASSES))) {
-            assertEquals(null, network.program());
-        }
-    }
-
-    @Test
-    void otherLossesHaveNone() {
-        try (NDManager pytorch = Engines.manager("PyTorch");
-                Network network = network(pytorch, Models.softmax(CLASSES), CLASSES, Loss.l1Loss())) {
-            assertEquals(null, network.program());
-        }
     }
 }
