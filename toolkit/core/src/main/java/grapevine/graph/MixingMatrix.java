@@ -353,11 +353,11 @@ public record MixingMatrix(String name, Topology topology, double[][] weights) i
      *
      * <p>It is exact for up to 1,000 clients, and on rings, tori, hypercubes and other graphs that look the same from each
      * client. Otherwise it is found by iteration to about 0.1 %, which needs a gap that is not tiny. Near 1,000 clients,
-     * a W that is not symmetric takes seconds.
+     * the W of a directed graph takes seconds.
      */
     public double spectralGap() {
         if (weights.length <= SMALL) return denseGap();
-        return Circulant.gap(this).orElseGet(() -> weights.length <= FEW && !symmetric() ? denseGap() : iteratedGap());
+        return Circulant.gap(this).orElseGet(() -> iteratedGap());
     }
 
     /** From all eigenvalues. */
@@ -366,20 +366,25 @@ public record MixingMatrix(String name, Topology topology, double[][] weights) i
         return moduli.length == 1 ? 1 : 1 - moduli[moduli.length - 2];
     }
 
-    /** W - 1 1^T / n has the eigenvalues of W, but 0 in place of 1, if its rows or its columns sum to 1. */
+    /** Arnoldi's iteration is not exact, so it is only for many clients. */
     double iteratedGap() {
-        UnaryOperator<double[]> W = product(),
-                deflated =
-                        x -> {
-                            double mean = Arrays.stream(x).average().orElseThrow();
-                            return Arrays.stream(W.apply(x)).map(y -> y - mean).toArray();
-                        };
         int n = weights.length;
-        OptionalDouble gap = symmetric() ? Lanczos.gap(n, deflated) : Arnoldi.gap(n, deflated);
+        OptionalDouble gap = ReversibleWeights.deflatedProduct(this)
+                .map(product -> Lanczos.gap(n, product))
+                .orElseGet(() -> n <= FEW ? OptionalDouble.empty() : Arnoldi.gap(n, deflatedProduct()));
         if (n <= FEW) return gap.orElseGet(this::denseGap);
         return gap.orElseThrow(() -> new IllegalArgumentException("spectralGap() does not converge on these "
                 + n + " clients, since the gap is tiny; compute it for fewer: it falls as 1/n on"
                 + " grids and trees, and as 1/n^2 on paths"));
+    }
+
+    /** W - 1 1^T / n has the eigenvalues of W, but 0 in place of 1, if its rows or its columns sum to 1. */
+    UnaryOperator<double[]> deflatedProduct() {
+        UnaryOperator<double[]> W = product();
+        return x -> {
+            double mean = Arrays.stream(x).average().orElseThrow();
+            return Arrays.stream(W.apply(x)).map(y -> y - mean).toArray();
+        };
     }
 
     /** x becomes W x, without a full matrix. */

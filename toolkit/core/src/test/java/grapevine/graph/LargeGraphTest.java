@@ -2,6 +2,7 @@ package grapevine.graph;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import grapevine.fixtures.TestSize;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.function.UnaryOperator;
@@ -74,9 +76,33 @@ class LargeGraphTest {
                 MixingMatrix.server(Topology.federated(200, 200), samples))) {
             double gap = W.denseGap();
             assertEquals(gap, W.iteratedGap(), 1e-3 * gap, W.topology().name());
+            assertEquals(
+                    gap,
+                    Arnoldi.gap(W.topology().clients(), W.deflatedProduct()).orElseThrow(),
+                    1e-3 * gap);
         }
         Topology apart = Topology.of(new int[][] {{0, 1}, {1, 2}, {2, 0}, {3, 199}, {4, 5}});
         assertEquals(0, MixingMatrix.metropolis(apart).iteratedGap(), 1e-12);
+    }
+
+    @Test
+    void weightsThatAreReversibleButNotSymmetricHaveTheirExactGapByIteration() {
+        for (Topology graph : List.of(Topology.grid(11, 10), Topology.tree(110, 3), Topology.erdosRenyi(110, 0.1, 1)))
+            for (MixingMatrix W : List.of(MixingMatrix.uniform(graph), MixingMatrix.columnStochastic(graph))) {
+                assertFalse(W.symmetric());
+                UnaryOperator<double[]> product =
+                        ReversibleWeights.deflatedProduct(W).orElseThrow();
+                assertEquals(W.denseGap(), Lanczos.gap(110, product).orElseThrow(), 1e-12, W.toString());
+            }
+    }
+
+    @Test
+    void weightsThatPreferOneWayRoundACycleAreNotReversible() {
+        double[][] forward = {{0.5, 0.3, 0.2}, {0.2, 0.5, 0.3}, {0.3, 0.2, 0.5}};
+        for (MixingMatrix W : List.of(
+                MixingMatrix.of(Topology.complete(3), forward),
+                MixingMatrix.columnStochastic(Topology.directedExponential(8))))
+            assertEquals(Optional.empty(), ReversibleWeights.deflatedProduct(W));
     }
 
     /** Also where eigenvalues crowd, repeat or are few, and where the graph falls apart. */
