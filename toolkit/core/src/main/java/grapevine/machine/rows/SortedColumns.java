@@ -21,7 +21,7 @@ import java.util.function.IntUnaryOperator;
  */
 public final class SortedColumns {
 
-    private static final int CACHED = 1 << 16, NARROWEST = 256, WIDEST = 2048; // numbers and columns of a strip
+    private static final int CACHED = 1 << 16, NARROWEST = 64, WIDEST = 2048; // numbers and columns of a strip
 
     private static final int FEW = 7; // rows, which one loop sorts in the processor's registers
 
@@ -42,16 +42,33 @@ public final class SortedColumns {
         void of(Matrix[] rows, Matrix mean, Arena arena);
     }
 
+    /** Puts {@code length} rows in order with those {@code gap} rows below, and does so {@code count} times, 2 gap rows apart. */
+    private record Stage(int first, int gap, int length, int count) {}
+
     private SortedColumns() {}
+
+    /** Batcher's odd-even merge sort. */
+    private static List<Stage> stages(int rows) {
+        List<Stage> stages = new ArrayList<>();
+        for (int run = 1; run < rows; run *= 2) // sorted runs of this length are merged in pairs
+        for (int block = 0; block < rows; block += 2 * run)
+                for (int gap = run; gap >= 1; gap /= 2) {
+                    int first = block + gap % run, span = Math.min(rows, block + 2 * run) - first;
+                    int count = Math.max(0, span / (2 * gap)), rest = span - count * 2 * gap - gap;
+                    if (count > 0) stages.add(new Stage(first, gap, gap, count));
+                    if (rest > 0) stages.add(new Stage(first + count * 2 * gap, gap, rest, 1));
+                }
+        return stages;
+    }
 
     /** The pairs of rows that Batcher's odd-even merge sort puts in order, one after the other. */
     public static int[][] network(int rows) {
         List<int[]> pairs = new ArrayList<>();
-        for (int run = 1; run < rows; run *= 2) // sorted runs of this length are merged in pairs
-        for (int gap = run; gap >= 1; gap /= 2)
-                for (int start = gap % run; start + gap < rows; start += 2 * gap)
-                    for (int j = start; j < Math.min(start + gap, rows - gap); j++)
-                        if (j / (2 * run) == (j + gap) / (2 * run)) pairs.add(new int[] {j, j + gap});
+        for (Stage stage : stages(rows))
+            for (int k = 0; k < stage.count() * stage.length(); k++) {
+                int j = stage.first() + k / stage.length() * 2 * stage.gap() + k % stage.length();
+                pairs.add(new int[] {j, j + stage.gap()});
+            }
         return pairs.toArray(int[][]::new);
     }
 
@@ -60,7 +77,7 @@ public final class SortedColumns {
         int g = (int) groups.size(0), r = (int) groups.size(1), p = (int) groups.size(2), kept = r - 2 * cut;
         NDArray trimmed = groups.getManager().create(new Shape(g, kept, p));
         Matrix[] from = FloatRows.of(groups), to = FloatRows.of(trimmed);
-        int[][] network = network(r);
+        List<Stage> network = stages(r);
         int width = width(r), strips = (p - 1) / width + 1;
         FloatRows.each(g * strips, (arena, job) -> {
             int group = job / strips, at = job % strips * width, count = Math.min(width, p - at);
@@ -97,7 +114,7 @@ public final class SortedColumns {
     }
 
     private static Mean pairByPair(int r, int cut) {
-        int[][] network = network(r);
+        List<Stage> network = stages(r);
         return (rows, mean, arena) -> {
             Matrix[] sorted = sorted(rows, network, arena);
             Matrix sum = sorted[cut];
@@ -125,11 +142,19 @@ public final class SortedColumns {
         return Math.max(NARROWEST, Math.min(WIDEST, Integer.highestOneBit(CACHED / rows)));
     }
 
-    private static Matrix[] sorted(Matrix[] strip, int[][] network, Arena arena) {
+    private static Matrix[] sorted(Matrix[] strip, List<Stage> network, Arena arena) {
+        int width = strip[0].columns();
+        Matrix all = arena.matrix(strip.length, width);
         Matrix[] sorted = new Matrix[strip.length];
-        Arrays.setAll(sorted, j -> arena.matrix(1, strip[0].columns()));
-        for (int j = 0; j < strip.length; j++) READ.run(strip[j], sorted[j]);
-        for (int[] pair : network) ORDER.run(sorted[pair[0]], sorted[pair[1]]);
+        Arrays.setAll(sorted, j -> all.rowRange(j, 1));
+        for (int j = 0; j < strip.length; j++) strip[j].copyTo(sorted[j]);
+        READ.run(all.reshape(1), all.reshape(1));
+        for (Stage stage : network) {
+            int start = stage.first() * width, apart = stage.gap() * width, length = stage.length() * width;
+            ORDER.run(
+                    all.view(start, stage.count(), length, 2 * apart),
+                    all.view(start + apart, stage.count(), length, 2 * apart));
+        }
         return sorted;
     }
 
