@@ -307,8 +307,12 @@ class DirectNetworkTest {
             assertFalse(direct(reference));
             assertLikeTheEngine(task, reference, 1, 5);
             assertScoresOfTheEngine(task, reference);
-            NDArray sharp = models(task).mul(4); // far from uniform attention
-            assertNear(reference.gradients(sharp, batch(2, 0)), task.gradients(sharp, batch(2, 0)));
+            NDArray sharp = models(task).mul(4); // far from uniform attention; the engine is then 3e-5 from float64
+            NDArray G = reference.gradients(sharp, batch(2, 0));
+            assertArrayEquals(
+                    G.toFloatArray(),
+                    task.gradients(sharp, batch(2, 0)).toFloatArray(),
+                    1e-4f * G.abs().max().getFloat());
         }
     }
 
