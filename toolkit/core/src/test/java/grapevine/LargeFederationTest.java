@@ -9,7 +9,6 @@ import grapevine.algorithms.FedAvg;
 import grapevine.algorithms.Scaffold;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
-import grapevine.training.LocalLayers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,9 +64,9 @@ class LargeFederationTest {
                 "a server needs at most 10,000 clients in a round, got 15,000; choose fewer participants",
                 refusal(() -> served(15_000).run(1)));
         String all = "a server needs at most 10,000 clients in a round, got 20,000; the absent ones count too, since ";
-        assertEquals(
-                all + "each keeps local layers",
-                refusal(() -> served(5).trainWith(new LocalLayers(1)).run(1)));
+        assertEquals(all + "AllRows does not say that it is separable()", refusal(() -> served(5)
+                .algorithm(new SharedRowsTest.AllRows<>(new FedAvg()))
+                .run(1)));
         assertTrue(refusal(served(5)::topologyChart).startsWith("a drawing of a graph needs at most 10000 clients"));
     }
 }

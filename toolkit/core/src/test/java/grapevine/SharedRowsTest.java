@@ -17,6 +17,7 @@ import grapevine.algorithms.GossipSgd;
 import grapevine.algorithms.OuterSgd;
 import grapevine.algorithms.Scaffold;
 import grapevine.attacks.SignFlip;
+import grapevine.channel.ExponentialTime;
 import grapevine.channel.TopK;
 import grapevine.consensus.CoordinateMedian;
 import grapevine.core.Algorithm;
@@ -24,6 +25,7 @@ import grapevine.core.Messages;
 import grapevine.core.Round;
 import grapevine.data.Digits;
 import grapevine.lab.running.RunTables;
+import grapevine.training.LocalLayers;
 import grapevine.training.Momentum;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -107,9 +109,65 @@ class SharedRowsTest {
         }
     }
 
+    static Stream<UnaryOperator<Experiment>> withLocalLayers() {
+        return Stream.of(
+                e -> e,
+                e -> e.algorithm(new FedAvg(0.05).outer(new OuterSgd(1, 0.5))),
+                e -> e.algorithm(new Scaffold(0.05)),
+                e -> e.trainWith(new LocalLayers("1.bias")).trainWith(new Momentum(0.9)),
+                e -> e.channel(c -> c.compress(new TopK(0.5))),
+                e -> e.consensus(new CoordinateMedian()),
+                e -> e.algorithm(new GossipSgd(0.05)).differentStarts());
+    }
+
+    @ParameterizedTest
+    @MethodSource("withLocalLayers")
+    void localLayersAreThoseOfARunWithAllRowsAlsoAfterResuming(UnaryOperator<Experiment> option) {
+        assertLikeAllRows(
+                option.apply(personal(7, 3).availability(a -> a.churn(0.4)).channel(c -> c.drop(0.3))));
+    }
+
+    @Test
+    void aLateClientWithLocalLayersStartsFromTheModelThatItWasSent() {
+        assertLikeAllRows(
+                personal(7, 4).timing(t -> t.compute(new ExponentialTime(1)).buffer(2)));
+    }
+
+    @Test
+    void manyClientsWithASmallModelKeepTheirLocalLayersToo() {
+        assertLikeAllRows(personal(50, 2).model("mlp(1)").channel(c -> c.drop(0.5)));
+    }
+
+    private static Experiment personal(int clients, int participants) {
+        return served(clients, participants)
+                .model("mlp(3)")
+                .algorithm(new FedAvg(0.05))
+                .trainWith(new LocalLayers(1));
+    }
+
+    private void assertLikeAllRows(Experiment experiment) {
+        Path file = folder.resolve("few.run");
+        experiment.run(5).save(file).close();
+        try (Run few = experiment.run(12);
+                Run resumed = Run.resume(file).run(7);
+                Run all = experiment
+                        .algorithm(new AllRows<>(
+                                Insides.of(few).simulation().plan().algorithm()))
+                        .run(12)) {
+            assertEquals(all.history().last().bytes(), few.history().last().bytes());
+            assertEquals(all.history().last().time(), few.history().last().time());
+            assertEquals(all.value("consensusDistance"), few.value("consensusDistance"), 1e-6);
+            for (String name : RunTables.stateNames(Insides.of(few).simulation())) {
+                assertNear(all.state(name), few.state(name), name);
+                assertArrayEquals(few.state(name), resumed.state(name), name);
+            }
+        }
+    }
+
     static Stream<UnaryOperator<Experiment>> options() {
         return Stream.of(
                 e -> e.algorithm(new FedAvg(0.05)),
+                e -> e.algorithm(new FedAvg(0.05)).trainWith(new LocalLayers(1)),
                 e -> e.algorithm(new Scaffold(0.05)).channel(c -> c.drop(0.7)),
                 e -> e.algorithm(new FedAvg(0.05)).trainWith(new Momentum(0.9)),
                 e -> e.algorithm(new FedAvg(0.05)).channel(c -> c.compress(new TopK(0.1))),

@@ -31,8 +31,8 @@ import java.util.Set;
  * <p>Arivazhagan, Aggarwal, Singh, Choudhary, <a href="https://arxiv.org/abs/1912.00818">Federated Learning with
  * Personalization Layers</a>, 2019.
  *
- * <p>A client that sits out a round keeps its local layers. With a server, a round holds the models of all clients in
- * memory. Measurements treat local layers as follows:
+ * <p>A client that sits out a round keeps its local layers. With a server, a round takes time only for its
+ * participants, and a model takes memory once for each client that has taken part. Measurements treat local layers as follows:
  *
  * <ul>
  *   <li>{@code run.model(client)}, {@code OwnTestScores}, {@code SiteScores} and {@code SiteGains} use each client's

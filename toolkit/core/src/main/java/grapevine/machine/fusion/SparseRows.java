@@ -47,7 +47,7 @@ public class SparseRows extends DeferredArray implements RowMatrices, RowBuffers
     private final NavigableMap<Integer, Row> written = new TreeMap<>();
     private volatile boolean sparse = true;
     private int[] sharedColumns = {}; // pairs of bounds; see shareColumns
-    private final BitSet outdated = new BitSet(); // written rows that have yet to take these from the common one
+    private final BitSet outdated = new BitSet(); // rows that, if written, have yet to take these from the common one
 
     /** An array of shape (1, d) that belongs to no manager, and its memory. */
     private record Row(NDArray array, Matrix numbers) {
@@ -237,7 +237,7 @@ public class SparseRows extends DeferredArray implements RowMatrices, RowBuffers
         common = Row.taking(before.array.duplicate());
         before.array.close();
         copySharedColumns(Matrix.of(row), common);
-        written.keySet().forEach(outdated::set);
+        outdated.set(0, (int) shape.get(0));
     }
 
     private void copySharedColumns(Matrix from, Row to) {
@@ -249,7 +249,7 @@ public class SparseRows extends DeferredArray implements RowMatrices, RowBuffers
 
     private synchronized Row row(int row) {
         Row own = written.getOrDefault(row, common);
-        if (outdated.get(row)) copySharedColumns(common.numbers, own);
+        if (outdated.get(row) && written.containsKey(row)) copySharedColumns(common.numbers, own);
         outdated.clear(row);
         return own;
     }

@@ -6,7 +6,6 @@ import grapevine.core.networks.ModelPart;
 import grapevine.machine.fusion.SparseRows;
 import grapevine.simulation.plan.LocalColumns;
 import grapevine.simulation.state.Rows;
-import java.util.stream.IntStream;
 
 /**
  * The weights that a server gives to all clients when a round ends.
@@ -25,16 +24,13 @@ public record SharedWeights(ModelPart part, NDArray model) {
     /** The models of all clients with these weights. It may change the given ones. */
     public NDArray in(NDArray X) {
         if (part.isWhole()) return forAll(model, X.size(0));
-        if (SparseRows.of(X).isPresent()) {
-            ((SparseRows) X)
-                    .shareColumns(
-                            model,
-                            part.ranges().stream()
-                                    .flatMapToInt(range -> IntStream.of(range.from(), range.to()))
-                                    .toArray());
-            return X;
-        }
-        LocalColumns own = LocalColumns.outside(part.ranges(), part.whole().size());
-        return own.joined(own.shared(model).repeat(0, X.size(0)), own.local(X));
+        return outside(LocalColumns.outside(part.ranges(), part.whole().size()), model, X);
+    }
+
+    /** The models X with the weights of one model, shape (1, d), outside their own columns. It may change X. */
+    public static NDArray outside(LocalColumns own, NDArray model, NDArray X) {
+        if (SparseRows.of(X).isEmpty()) return own.joined(own.shared(model).repeat(0, X.size(0)), own.local(X));
+        ((SparseRows) X).shareColumns(model, own.sharedBounds());
+        return X;
     }
 }

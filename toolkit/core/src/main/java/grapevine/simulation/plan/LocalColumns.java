@@ -9,6 +9,7 @@ import grapevine.core.ParameterSubsets.Range;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Splits arrays of the width of the models into the columns that clients share and those that they keep local.
@@ -85,6 +86,14 @@ public record LocalColumns(List<Span> spans) {
                 .filter(span -> span.local() == local)
                 .mapToInt(span -> span.to() - span.from())
                 .sum();
+    }
+
+    /** The first column of each shared range, and the one after its last. */
+    public int[] sharedBounds() {
+        return spans.stream()
+                .filter(span -> !span.local())
+                .flatMapToInt(span -> IntStream.of(span.from(), span.to()))
+                .toArray();
     }
 
     /** How many of so many columns of an array are shared. */

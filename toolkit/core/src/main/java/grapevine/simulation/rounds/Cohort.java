@@ -10,11 +10,13 @@ import grapevine.machine.fusion.SparseRows;
 import grapevine.machine.rows.RowCopies;
 import grapevine.simulation.local.DivergenceSearch;
 import grapevine.simulation.local.SharedWeights;
+import grapevine.simulation.plan.LocalColumns;
 import grapevine.simulation.state.Rows;
 import grapevine.simulation.state.States;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
 
@@ -23,14 +25,15 @@ import java.util.function.IntPredicate;
  * separable} algorithm gets their rows alone, so the other clients cost nothing.
  *
  * <p>Their new rows are written into the state once the round has succeeded. A server's model is kept once, and stands
- * for all rows.
+ * for all rows. If clients keep layers local, they have rows of their own, which take its other columns.
  *
  * @param clients in ascending order
  * @param all the number of all clients
  * @param served whether a server's model stands for all rows
+ * @param local the columns of the models that it does not stand for
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared or changed
-record Cohort(int[] clients, int all, boolean served) {
+record Cohort(int[] clients, int all, boolean served, LocalColumns local) {
     /**
      * The state with only the cohort's rows, in this manager.
      *
@@ -40,7 +43,8 @@ record Cohort(int[] clients, int all, boolean served) {
         return States.changed(whole, (name, value) -> {
             if (!Rows.perClient(value, all)) return value;
             NDArray A = (NDArray) value;
-            if (fromServer(name) || (name.equals("models") && SparseRows.isOneRow(A))) return serverModels(A, scope);
+            if ((fromServer(name) && !local.any()) || (name.equals("models") && SparseRows.isOneRow(A)))
+                return serverModels(A, scope);
             return writable.contains(A) && SparseRows.of(A).isEmpty() && RowCopies.possible(A)
                     ? RowCopies.read(A, clients, scope)
                     : Rows.some(A, clients, scope);
@@ -80,8 +84,9 @@ record Cohort(int[] clients, int all, boolean served) {
      * @param repeated whether the round has called {@code step} several times
      */
     void requireOneModel(NDArray models, boolean answered, String algorithm, boolean repeated) {
-        if (!served || !answered || Windows.equalRows(models)) return;
-        if (DivergenceSearch.nearlyEqual(models, models.get(Rows.at(0)))) return;
+        if (!served || !answered) return;
+        NDArray shared = local.shared(models);
+        if (Windows.equalRows(shared) || DivergenceSearch.nearlyEqual(shared, shared.get(Rows.at(0)))) return;
         throw new IllegalArgumentException(algorithm
                 + ".step needs to leave all clients with the server's model if it is separable(), got different models; "
                 + (repeated ? "say stepsItself() if it needs the model with which the round began, " : "")
@@ -102,12 +107,17 @@ record Cohort(int[] clients, int all, boolean served) {
         Set<NDArray> written = Collections.newSetFromMap(new IdentityHashMap<>());
         S merged = States.changed(after, (name, value) -> {
             if (!(before.get(name) instanceof NDArray was) || !Rows.perClient(was, all)) return value;
-            if (fromServer(name)) return answered ? SharedWeights.forAll(((NDArray) value).get(Rows.at(0)), all) : was;
+            NDArray rows = (NDArray) value;
+            if (fromServer(name) && !local.any())
+                return answered ? SharedWeights.forAll(rows.get(Rows.at(0)), all) : was;
+            Optional<NDArray> server =
+                    fromServer(name) ? Optional.of(Rows.first(answered ? rows : was)) : Optional.empty();
             boolean alone = writable.contains(was)
                     || (SparseRows.of(was).isPresent()
                             && before.values().stream().filter(A -> A == was).count() == 1);
             NDArray is = alone ? was : SparseRows.copy(was, was.getManager());
-            Rows.write(is, (NDArray) value, clients, present);
+            Rows.write(is, rows, clients, present);
+            if (server.isPresent()) is = SharedWeights.outside(local, server.get(), is);
             written.add(is);
             return is;
         });

@@ -7,6 +7,7 @@ import grapevine.machine.fusion.SparseRows;
 import grapevine.simulation.links.FaultDraws;
 import grapevine.simulation.links.RoundOutcome;
 import grapevine.simulation.network.MessageStore;
+import grapevine.simulation.plan.LocalColumns;
 import grapevine.simulation.plan.RunPlan;
 import grapevine.simulation.state.Rows;
 import java.util.Locale;
@@ -18,7 +19,8 @@ import java.util.function.BooleanSupplier;
  *
  * @param separable whether the algorithm allows that
  * @param possible whether the other settings allow a {@link Cohort}, and make it pay
- * @param oneModel whether a server's model stands for all rows; an algorithm in phases says itself what its server shares
+ * @param oneModel whether a server's model stands for all rows but their local layers; an algorithm in phases says itself
+ *     what its server shares
  * @param sparse whether the arrays of a separable algorithm begin as {@link SparseRows}
  * @param deliversLate whether messages that are left in transit still arrive, which needs all rows
  */
@@ -31,10 +33,11 @@ record CohortRules(boolean separable, boolean possible, boolean oneModel, boolea
                 wide = plan.task().layout().size() >= Rows.WIDE;
         boolean plain = remembered(plan).isEmpty();
         if (!plan.served()) return new CohortRules(separable, plain && wide, false, false, true);
-        boolean endsWithOneModel = !plan.training().keepsLayersLocal() && plan.endsWithExchange();
-        boolean possible = plain && (wide || plan.clients() >= MANY) && (plan.phased() || endsWithOneModel);
+        boolean possible = plain && (wide || plan.clients() >= MANY) && (plan.phased() || plan.endsWithExchange());
+        boolean writesAllRows =
+                plan.training().keepsLayersLocal() && !plan.phased(); // of an ordinary array, each round
         boolean sparse = possible
-                && wide
+                && (wide || writesAllRows)
                 && plan.task() instanceof CommonStart
                 && !MixedArchitectures.in(plan.task())
                 && !plan.training().differentStarts()
@@ -66,16 +69,17 @@ record CohortRules(boolean separable, boolean possible, boolean oneModel, boolea
     /**
      * The cohort of a round; empty if the round needs the rows of all n clients.
      *
-     * @param equalModels whether all clients have the same model
+     * @param equalModels whether all clients have the same model, apart from its local columns
      */
-    Optional<Cohort> cohort(RoundOutcome outcome, int n, MessageStore store, BooleanSupplier equalModels) {
+    Optional<Cohort> cohort(
+            RoundOutcome outcome, int n, MessageStore store, LocalColumns local, BooleanSupplier equalModels) {
         if (!allowed() || (deliversLate && store.inTransit())) return Optional.empty();
         int[] clients = outcome.present();
         if (clients.length == 0 && !outcome.unanswered()) return Optional.empty();
         // An array of one row would be the server's, so clients that do not take part come along.
         if (clients.length < 2) clients = new int[] {0, clients.length == 0 ? 1 : Math.max(1, clients[0])};
         if (clients.length >= n || (oneModel && !equalModels.getAsBoolean())) return Optional.empty();
-        return Optional.of(new Cohort(clients, n, oneModel));
+        return Optional.of(new Cohort(clients, n, oneModel, local));
     }
 
     /** Refuses a run whose rounds would need a server's W for more clients than it can have. */
@@ -94,10 +98,6 @@ record CohortRules(boolean separable, boolean possible, boolean oneModel, boolea
     /** Why the rounds with a server need the rows of all clients. */
     private String obstacle(RunPlan plan) {
         if (!separable) return plan.algorithm().getClass().getSimpleName() + " does not say that it is separable()";
-        return remembered(plan)
-                .orElse(
-                        plan.training().keepsLayersLocal()
-                                ? "each keeps local layers"
-                                : "the algorithm's rounds do not end with the server's model");
+        return remembered(plan).orElse("the algorithm's rounds do not end with the server's model");
     }
 }

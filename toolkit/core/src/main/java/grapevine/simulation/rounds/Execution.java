@@ -16,6 +16,7 @@ import grapevine.core.traits.Activity;
 import grapevine.core.traits.CommonStart;
 import grapevine.machine.Parallel;
 import grapevine.machine.Windows;
+import grapevine.machine.fusion.RowMoments;
 import grapevine.machine.fusion.SparseRows;
 import grapevine.simulation.clients.ClientRun;
 import grapevine.simulation.clients.MemoryTables;
@@ -79,6 +80,7 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
     final Optional<PrivacyLedger> ledger; // if the plan promises privacy
     private final Batches batches;
     private final LocalColumns localColumns;
+    Optional<NDArray> fromServer = Optional.empty(); // the models that the last cohort gave to all
     private final UsageRecorder usage;
 
     private NDManager here; // owns the state, and the arrays of the round that is being computed
@@ -372,10 +374,23 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
         return serverHasModel;
     }
 
+    /** Whether all clients have exactly the same model, apart from local layers that a server's model leaves out. */
+    @SuppressWarnings("ReferenceEquality")
+    final boolean equalModels() {
+        NDArray X = state.models();
+        if ((fromServer.isPresent() && fromServer.get() == X) || Windows.equalRows(X)) return true;
+        if (!cohorts.oneModel() || !localColumns.any()) return false;
+        try (NDManager scope = newManager()) {
+            return SparseRows.of(X)
+                    .map(rows -> RowMoments.of(rows, localColumns::shared).squares() == 0)
+                    .orElseGet(() -> Windows.equalRows(shared(X, scope)));
+        }
+    }
+
     @Override
     public final boolean holdsOneModel() {
         NDArray X = state.models();
-        if (Windows.equalRows(X)) return true;
+        if (equalModels()) return true;
         if (SparseRows.of(X).isPresent()) return false;
         try (NDManager scope = newManager()) {
             NDArray rows = shared(X, scope);

@@ -122,15 +122,20 @@ public final class RoundClock {
         return (timeline.rounds().containsKey(round) ? timeline.start(round) : time) + duration;
     }
 
-    /** Keeps the jobs that go on after a round which began with the models X, and counts those that have ended. */
-    void commit(NDArray X, TrafficTotals totals) {
+    /** A copy of the server's model among the models X with which this round began, if a job from it goes on. */
+    Optional<NDArray> modelToKeep(NDArray X) {
+        return events.filter(played -> played.working.stream().anyMatch(job -> job.round() == round))
+                .map(_ -> Rows.first(X));
+    }
+
+    /** Keeps the jobs that go on after this round and the {@link #modelToKeep}, and counts the jobs that have ended. */
+    void commit(Optional<NDArray> model, TrafficTotals totals) {
         unfinished = events.stream()
                 .flatMap(played -> played.working.stream())
                 .sorted(Comparator.comparingInt(ClientJob::client))
                 .toList();
         Set<Integer> needed = unfinishedRounds();
-        if (needed.contains(round))
-            models.put(round, Rows.copies(new NDList(Rows.window(X, 0, X.getManager())), manager));
+        model.ifPresent(sent -> models.put(round, Rows.shared(new NDList(sent), manager)));
         for (int sent : List.copyOf(models.keySet()))
             if (!needed.contains(sent)) requireNonNull(models.remove(sent)).close();
         events.ifPresent(played -> {

@@ -10,7 +10,6 @@ import grapevine.core.arrays.NotFinite;
 import grapevine.core.traits.Activity;
 import grapevine.core.traits.SendsNothing;
 import grapevine.machine.Parallel;
-import grapevine.machine.Windows;
 import grapevine.simulation.cost.Durations;
 import grapevine.simulation.cost.Traffic;
 import grapevine.simulation.links.Post;
@@ -56,7 +55,6 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
 
     private final int[] clients;
     private final Set<NDArray> writable = Collections.newSetFromMap(new IdentityHashMap<>()); // see Cohort
-    private Optional<NDArray> fromServer = Optional.empty(); // the models that the last cohort gave to all
     private double time;
 
     public SynchronousRounds(RunPlan plan, Algorithm<S> algorithm, NDManager base, float[] initialModel) {
@@ -104,7 +102,8 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
 
         private void choose() {
             outcome = decide(round());
-            cohort = cohorts.cohort(outcome, plan.clients(), memory.store, SynchronousRounds.this::equalModels)
+            cohort = cohorts.cohort(
+                            outcome, plan.clients(), memory.store, localColumns(), SynchronousRounds.this::equalModels)
                     .filter(any -> !sharesInTransit());
         }
 
@@ -150,7 +149,7 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
                     : new RoundDuration(plan, t, durations, trace)
                             .of(work.local, work.sent, !(algorithm instanceof SendsNothing));
             protocol.ifPresent(own -> own.warnIfStopped(t));
-            NDArray before = state().models();
+            Optional<NDArray> before = clock.modelToKeep(state().models()); // a cohort may write into the models
             accept(nextState(), work.local, outcome::present);
             work.exchange.commit();
             page.ifPresent(MessageLog.Page::end);
@@ -192,10 +191,6 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
                 restoreThreads = () -> {};
             }
         }
-    }
-
-    private boolean equalModels() {
-        return (fromServer.isPresent() && fromServer.get() == state().models()) || Windows.equalRows(state().models());
     }
 
     /** A real peer cannot repeat the round to find the cause, since that would send its messages again. */

@@ -43,6 +43,11 @@ public final class Rows {
         return window;
     }
 
+    /** A copy of the first row, shape (1, ...), in the array's manager. */
+    public static NDArray first(NDArray all) {
+        return some(all, new int[] {0}, all.getManager());
+    }
+
     /** Copies some rows. */
     public static NDArray some(NDArray all, int[] rows, NDManager owner) {
         if (SparseRows.of(all).isPresent()) return ((SparseRows) all).read(rows, owner);
