@@ -16,7 +16,10 @@ import grapevine.consensus.Krum;
 import grapevine.consensus.TrimmedMean;
 import grapevine.core.Compression;
 import grapevine.core.Consensus;
+import grapevine.data.Dataset;
+import grapevine.data.Samples;
 import grapevine.graph.Topology;
+import grapevine.metrics.OwnTestScores;
 import grapevine.metrics.PersonalAccuracy;
 import grapevine.privacy.DpSgd;
 import grapevine.training.LocalLayers;
@@ -24,6 +27,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /** The features of runs: defences, compressors, privacy, scores, sweeps and saving. A job includes the start of its run. */
@@ -55,6 +59,7 @@ final class RunFeatures {
             cohort("cohort", e -> e),
             cohort("personalAccuracy", e -> e.metric(new PersonalAccuracy())),
             cohort("localLayers", e -> e.trainWith(new LocalLayers(1))),
+            cohort("ownTestScores", e -> e.data(sites(e.topology().clients())).metric(new OwnTestScores())),
             alone("sweep", "runs", 40, (runs, _) -> () -> sweep(runs).run(ROUNDS)),
             alone(
                     "savedSweep",
@@ -126,6 +131,15 @@ final class RunFeatures {
                                 .algorithm(new FedAvg(0.1))
                                 .evaluateEvery(10)),
                         100));
+    }
+
+    /** Noise from so many sites, each of which has two test examples. */
+    private static Dataset sites(int n) {
+        Dataset data = Workload.noise("mlp", EXAMPLES * n, 2 * n);
+        UnaryOperator<Samples> inTurn =
+                rows -> rows.of(IntStream.range(0, rows.size()).map(k -> k % n).toArray());
+        return data.with(inTurn.apply(data.train()), inTurn.apply(data.test()))
+                .clients(IntStream.range(0, n).mapToObj(site -> "site" + site).toList());
     }
 
     private static Experiment measured() {

@@ -18,6 +18,7 @@ public final class SiteTests {
     private final List<String> names;
     private final int[][] rows;
     private final int[] owners;
+    private final int[][] sites; // of each client
     private final Scorer scorer;
 
     /** A task on examples. */
@@ -52,11 +53,7 @@ public final class SiteTests {
         this.call = call;
         this.names = names;
         this.scorer = scorer;
-        IntStream.Builder[] found = new IntStream.Builder[names.size()];
-        Arrays.setAll(found, site -> IntStream.builder());
-        for (int k = 0; k < testSites.length; k++)
-            if (testSites[k] >= 0 && testSites[k] < found.length) found[testSites[k]].add(k);
-        rows = Arrays.stream(found).map(site -> site.build().toArray()).toArray(int[][]::new);
+        rows = positions(testSites, names.size());
         owners = new int[names.size()];
         Arrays.fill(owners, NOBODY);
         for (int i = 0; i < shares.size(); i++)
@@ -64,6 +61,15 @@ public final class SiteTests {
                 int before = owners[trainSites[k]];
                 owners[trainSites[k]] = before == NOBODY || before == i ? i : SEVERAL;
             }
+        sites = positions(owners, shares.size());
+    }
+
+    /** Where each value from 0 up to a bound occurs. */
+    private static int[][] positions(int[] values, int bound) {
+        IntStream.Builder[] found = new IntStream.Builder[bound];
+        Arrays.setAll(found, _ -> IntStream.builder());
+        for (int k = 0; k < values.length; k++) if (values[k] >= 0 && values[k] < bound) found[values[k]].add(k);
+        return Arrays.stream(found).map(each -> each.build().toArray()).toArray(int[][]::new);
     }
 
     /** Those of a task; rejects tasks without data and data without sites in the name of this call. */
@@ -109,7 +115,7 @@ public final class SiteTests {
 
     /** The sites of which a client has all training examples. */
     public IntStream sitesOf(int client) {
-        return IntStream.range(0, owners.length).filter(site -> owners[site] == client);
+        return Arrays.stream(sites[client]);
     }
 
     /** These, unless the training examples of a site are spread over several clients. */
