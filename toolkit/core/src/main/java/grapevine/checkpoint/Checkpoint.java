@@ -18,6 +18,7 @@ import grapevine.checkpoint.parts.StoredRows;
 import grapevine.core.Algorithm;
 import grapevine.core.Measurement;
 import grapevine.machine.fusion.SparseRows;
+import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -143,7 +144,7 @@ public record Checkpoint(
     /** The SHA-256 of all but the seal. */
     static String seal(Path file) throws IOException {
         try (InputStream sealed = BoundedInputStream.builder()
-                .setInputStream(new FileInputStream(file.toFile()))
+                .setInputStream(new BufferedInputStream(new FileInputStream(file.toFile()), 1 << 16))
                 .setMaxCount(Files.size(file) - SEAL)
                 .get()) {
             return DigestUtils.sha256Hex(sealed);

@@ -3,9 +3,9 @@ package grapevine.checkpoint;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import com.google.gson.JsonElement;
+import com.google.gson.stream.JsonWriter;
 import grapevine.base.Records;
 import grapevine.base.files.WholeFile;
-import grapevine.base.stored.StoredComponents;
 import grapevine.checkpoint.parts.StoredRows;
 import grapevine.core.Measurement;
 import java.io.BufferedOutputStream;
@@ -13,6 +13,7 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
@@ -55,17 +56,22 @@ public record CheckpointWriter(
 
     /** The same for another call, which its errors then name. */
     public void write(String call, Path path) throws IOException {
+        write(call, path, new HistoryJson());
+    }
+
+    /** Writes the file, and encodes only the measurements that an earlier call has not left in {@code rows}. */
+    public void write(String call, Path path, HistoryJson rows) throws IOException {
         if (path.toAbsolutePath().getFileName() == null)
             throw new IllegalArgumentException(call + " needs a file to be written, got " + path);
         Map<String, NDArray> arrays = StoredRows.split(arrays());
         requireSavable(call, arrays);
-        byte[] json = json().getBytes(StandardCharsets.UTF_8);
+        Content json = json(rows);
         WholeFile.write(path, beside -> {
             // no channel: an interrupt would close it
             try (OutputStream file = new BufferedOutputStream(new FileOutputStream(beside.toFile()));
                     ZipOutputStream zip = new ZipOutputStream(file)) {
                 zip.setComment("0".repeat(Checkpoint.SEAL));
-                store(zip, Checkpoint.JSON, out -> out.write(json));
+                store(zip, Checkpoint.JSON, json);
                 store(zip, Checkpoint.ARRAYS, out -> {
                     ZipOutputStream npz = new ZipOutputStream(out);
                     for (Map.Entry<String, NDArray> array : arrays.entrySet())
@@ -99,32 +105,26 @@ public record CheckpointWriter(
         content.write(zip);
     }
 
-    private String json() {
-        Map<String, Object> body = new LinkedHashMap<>();
+    private Content json(HistoryJson rows) throws IOException {
         List<String> byRows = StoredRows.names(arrays());
-        body.put("experiment", experiment);
-        body.put("round", round);
-        body.put("messages", messages);
-        body.put("bytes", bytes);
-        body.put("seconds", seconds);
-        body.put("history", history.stream().map(CheckpointWriter::stored).toList());
         Map<String, Object> numbers = numbers();
         if (!byRows.isEmpty()) numbers.put(StoredRows.PREFIX, byRows);
-        body.put("numbers", numbers);
-        Map<String, Object> head = new LinkedHashMap<>();
-        head.put("grapevineRun", Checkpoint.VERSION);
-        head.put("body", body);
-        return Checkpoint.GSON.toJson(head);
-    }
-
-    private static Map<String, Object> stored(Measurement row) {
-        Map<String, Object> parts = Records.components(row);
-        if (row.crashed() == null) parts.remove("crashed");
-        else
-            parts.put(
-                    "crashed",
-                    StoredComponents.withoutDefaults(row.crashed().getClass(), Records.components(row.crashed())));
-        return parts;
+        StringWriter text = new StringWriter();
+        JsonWriter json = Checkpoint.GSON.newJsonWriter(text);
+        json.beginObject().name("grapevineRun").value(Checkpoint.VERSION);
+        json.name("body").beginObject();
+        json.name("experiment").jsonValue(Checkpoint.GSON.toJson(experiment));
+        json.name("round").value(round).name("messages").value(messages);
+        json.name("bytes").value(bytes).name("seconds").value(seconds);
+        json.name("history").beginArray();
+        int gap = text.getBuffer().length(); // for the rows
+        json.endArray().name("numbers").jsonValue(Checkpoint.GSON.toJson(numbers));
+        json.endObject().endObject();
+        return out -> {
+            out.write(text.getBuffer().substring(0, gap).getBytes(StandardCharsets.UTF_8));
+            rows.write(history, out);
+            out.write(text.getBuffer().substring(gap).getBytes(StandardCharsets.UTF_8));
+        };
     }
 
     private Map<String, Object> numbers() {

@@ -7,6 +7,7 @@ import grapevine.base.files.HeldFiles;
 import grapevine.base.files.WritablePlace;
 import grapevine.checkpoint.Checkpoint;
 import grapevine.checkpoint.CheckpointWriter;
+import grapevine.checkpoint.HistoryJson;
 import grapevine.checkpoint.parts.KeptCopies;
 import grapevine.data.io.FileLocks;
 import grapevine.lab.setup.Saving;
@@ -36,6 +37,7 @@ final class CheckpointStore {
     private static final byte[] ZIP = {'P', 'K'}; // how a saved run begins
 
     private final Path file;
+    private final HistoryJson history = new HistoryJson(); // as last written
     private final KeptCopies copies;
     private final Map<String, Optional<CheckpointSummary>> summaries = new HashMap<>(); // by stamp
     private final UnaryOperator<RunIdentity> seen;
@@ -128,7 +130,7 @@ final class CheckpointStore {
             if (!isOwn) kept = null;
             boolean more = exists() && (!isOwn || keepOwn) && keep(isOwn, identity, run.round());
             if (isOwn) summaries.remove(stamp(file));
-            run.write(call, file);
+            run.write(call, file, history);
             deleteCopy(superseded);
             if (!isOwn && !keepOwn) deleteCopy(own); // another run has used the file since, and has kept this one
             superseded = "";
