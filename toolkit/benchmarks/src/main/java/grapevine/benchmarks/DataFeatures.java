@@ -73,7 +73,10 @@ final class DataFeatures {
             gap("randomGap", n -> Experiment.on(Topology.randomRegular(n, 4, 0))),
             gap("unevenGap", n -> Experiment.on(Topology.grid(n / 10, 10)).mixing(new UniformWeights())),
             besidePeer("connectivity", "clients", 100, (n, _) -> Topology.grid(n / 10, 10)::algebraicConnectivity),
-            alone("linkRates", "clients", 10, (n, _) -> () -> LinkRates.optimal(Topology.grid(n / 5, 5))),
+            alone("linkRates", "clients cubed", 100_000, (cube, _) -> {
+                Topology grid = Topology.grid((int) Math.round(Math.cbrt(cube) / 5), 5);
+                return () -> LinkRates.optimal(grid); // each step decomposes a dense matrix
+            }),
             decomposition("svd", Decompositions::svd),
             decomposition("qr", Decompositions::qr),
             besidePeer("line", "points, as PNG", 10_000, (points, folder) -> {

@@ -36,8 +36,9 @@ final class FewestExchanges {
         reciprocals = new double[clients];
         Arrays.setAll(reciprocals, k -> 1 / Math.abs(eigen.getEigenvalue(k).real));
         reciprocals[ArrayMath.argMax(reciprocals)] = 0;
-        inverse = withEigenvalues(reciprocals);
-        resistances = acrossLinks(inverse);
+        DMatrixRMaj scaled = scaledVectors(reciprocals);
+        inverse = CommonOps_DDRM.multTransB(scaled, vectors, null);
+        resistances = acrossLinks(scaled, vectors);
     }
 
     /** The best rates that the descent has met, scaled so that R = lambda. */
@@ -62,7 +63,8 @@ final class FewestExchanges {
         double[] ofEigenvalues = MathArrays.ebeMultiply(shares(reciprocals, p), reciprocals);
         DMatrixRMaj ofLinks = laplacian(reciprocals.length, MathArrays.ebeDivide(shares(resistances, p), resistances));
         return MathArrays.ebeAdd(
-                acrossLinks(withEigenvalues(ofEigenvalues)), acrossLinks(transformed(ofLinks, inverse)));
+                acrossLinks(scaledVectors(ofEigenvalues), vectors),
+                acrossLinks(CommonOps_DDRM.mult(inverse, ofLinks, null), inverse));
     }
 
     /** The share of each number in the sum of their p-th powers. */
@@ -72,20 +74,27 @@ final class FewestExchanges {
                 Arrays.stream(numbers).map(x -> Math.pow(x / largest, p)).toArray(), 1);
     }
 
-    private DMatrixRMaj withEigenvalues(double[] values) {
-        return transformed(CommonOps_DDRM.diag(values), vectors);
+    /** The eigenvectors, each times a number. */
+    private DMatrixRMaj scaledVectors(double[] factors) {
+        DMatrixRMaj scaled = vectors.copy();
+        CommonOps_DDRM.multCols(scaled, factors);
+        return scaled;
     }
 
-    /** B A B'. */
-    private static DMatrixRMaj transformed(DMatrixRMaj A, DMatrixRMaj B) {
-        return CommonOps_DDRM.multTransB(CommonOps_DDRM.mult(B, A, null), B, null);
-    }
-
-    /** (e_i - e_j)' A (e_i - e_j) for each link. */
-    private double[] acrossLinks(DMatrixRMaj A) {
+    /** (e_i - e_j)' A B' (e_i - e_j) for each link, without the other entries of the symmetric A B'. */
+    private double[] acrossLinks(DMatrixRMaj A, DMatrixRMaj B) {
+        double[] diagonal = new double[A.numRows];
+        Arrays.setAll(diagonal, i -> entry(A, B, i, i));
         return links.stream()
-                .mapToDouble(link -> A.get(link[0], link[0]) + A.get(link[1], link[1]) - 2 * A.get(link[0], link[1]))
+                .mapToDouble(link -> diagonal[link[0]] + diagonal[link[1]] - 2 * entry(A, B, link[0], link[1]))
                 .toArray();
+    }
+
+    /** (A B')_ij. */
+    private static double entry(DMatrixRMaj A, DMatrixRMaj B, int i, int j) {
+        double sum = 0;
+        for (int k = 0; k < A.numCols; k++) sum += A.unsafe_get(i, k) * B.unsafe_get(j, k);
+        return sum;
     }
 
     private DMatrixRMaj laplacian(int clients, double[] w) {
