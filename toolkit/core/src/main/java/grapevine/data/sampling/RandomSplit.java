@@ -5,6 +5,7 @@ import it.unimi.dsi.fastutil.ints.Int2IntOpenHashMap;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
 /**
@@ -54,11 +55,10 @@ public final class RandomSplit {
         // often.
         int[] firsts = Arrays.stream(order).filter(row -> records[row] == row).toArray();
         for (int first : firsts) if (split.fits(first) && split.leavesRows(first)) split.draw(first);
-        for (int first : firsts)
-            if (split.rows(first).anyMatch(split::isWaiting) && split.leavesRows(first)) split.draw(first);
+        for (int first : firsts) if (split.isWaiting(first) && split.leavesRows(first)) split.draw(first);
         if (firsts.length > 1 && Arrays.stream(firsts).noneMatch(first -> split.drawn[first])) split.draw(firsts[0]);
         IntStream.Builder drawn = IntStream.builder(), others = IntStream.builder();
-        for (int first : firsts) split.rows(first).forEach(split.drawn[first] ? drawn : others);
+        for (int first : firsts) split.eachRow(first, split.drawn[first] ? drawn : others);
         return List.of(drawn.build().toArray(), others.build().toArray());
     }
 
@@ -68,6 +68,7 @@ public final class RandomSplit {
      */
     private static int[] withoutCommonRows(int[] records) {
         int[] sizes = ArrayMath.counts(records);
+        if (Arrays.stream(sizes).allMatch(size -> size <= MOST_COPIES)) return records;
         int[] largest = Arrays.stream(sizes)
                 .filter(size -> size > 0)
                 .map(size -> -size)
@@ -114,13 +115,14 @@ public final class RandomSplit {
         return true;
     }
 
-    private IntStream rows(int first) {
-        return IntStream.iterate(first, row -> row >= 0, row -> next[row] == 0 ? -1 : next[row]);
+    private void eachRow(int first, IntConsumer action) {
+        action.accept(first);
+        for (int row = next[first]; row != 0; row = next[row]) action.accept(row);
     }
 
     private Int2IntOpenHashMap byStratum(int first) {
         Int2IntOpenHashMap counts = new Int2IntOpenHashMap(2);
-        rows(first).forEach(row -> counts.addTo(strata[row], 1));
+        eachRow(first, row -> counts.addTo(strata[row], 1));
         return counts;
     }
 
@@ -140,14 +142,17 @@ public final class RandomSplit {
                 .allMatch(part -> part.getIntValue() < left[part.getIntKey()]);
     }
 
-    /** Whether the row's stratum should give rows, and has given none since no record fitted. */
-    private boolean isWaiting(int row) {
-        return room[strata[row]] > 0 && !served[strata[row]];
+    /** Whether a stratum of the record should give rows, and has given none since no record fitted. */
+    private boolean isWaiting(int first) {
+        for (int row = first; ; row = next[row]) {
+            if (room[strata[row]] > 0 && !served[strata[row]]) return true;
+            if (next[row] == 0) return false;
+        }
     }
 
     private void draw(int first) {
         drawn[first] = true;
-        rows(first).forEach(row -> {
+        eachRow(first, row -> {
             room[strata[row]]--;
             left[strata[row]]--;
             served[strata[row]] = true;

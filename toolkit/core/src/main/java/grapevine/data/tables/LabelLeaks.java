@@ -13,6 +13,8 @@ import org.apache.commons.math3.stat.regression.SimpleRegression;
 final class LabelLeaks {
     private static final int MIN_ROWS = 10, MANY_ROWS = 100, FEW_CLASSES = 20;
     private static final Set<String> LABEL_WORDS = Set.of("label", "target", "outcome", "copy");
+    private static final Pattern BEFORE_CAPITAL = Pattern.compile("(?<=\\p{Ll})(?=\\p{Lu})"),
+            BETWEEN_WORDS = Pattern.compile("[ _.()-]+");
     private static final Pattern COUNTER = Pattern.compile(
             "(?i).*(n[or]\\.?|num(ber|mer)?|key|code|seq(uence)?|serial|counter|index|obs|record|entry|sample|specimen|case|patient|subject)");
     private static final Pattern ID =
@@ -118,9 +120,8 @@ final class LabelLeaks {
     }
 
     private static List<String> words(String name) {
-        return List.of(name.replaceAll("(?<=\\p{Ll})(?=\\p{Lu})", " ")
-                .toLowerCase(Locale.ROOT)
-                .split("[ _.()-]+", 0));
+        return List.of(
+                BETWEEN_WORDS.split(BEFORE_CAPITAL.matcher(name).replaceAll(" ").toLowerCase(Locale.ROOT), 0));
     }
 
     /** In nearly all rows, against always answering the largest class. */

@@ -18,8 +18,7 @@ public final class NumberParser {
     private static final Pattern ACCOUNTING = Pattern.compile("(\\p{Sc})\\h*+(?:\\((.+)\\)|-)");
 
     private final char decimal;
-    private final Matcher matcher;
-    private final Matcher accounting = ACCOUNTING.matcher("");
+    private Matcher matcher; // null until a cell is not plain
 
     /** The unit of the last number; empty if it had none. */
     public String unit = "";
@@ -29,7 +28,6 @@ public final class NumberParser {
 
     public NumberParser(char decimal) {
         this.decimal = decimal;
-        matcher = (decimal == '.' ? WITH_POINT : WITH_COMMA).matcher("");
     }
 
     private static Pattern grammar(char decimal, char thousands) {
@@ -54,7 +52,7 @@ public final class NumberParser {
     public double parse(TextColumn.Cursor cell) {
         unit = "";
         double value = plain(cell);
-        if (Double.isNaN(value)) value = decorated(cell.text());
+        if (Double.isNaN(value) && cell.has(c -> c == '-' || (c >= '0' && c <= '9'))) value = decorated(cell.text());
         return Float.isFinite((float) value) ? value : Double.NaN;
     }
 
@@ -94,9 +92,11 @@ public final class NumberParser {
 
     private double decorated(String text) {
         if (text.length() > MAX_LENGTH || DateParser.isIso(text)) return Double.NaN;
-        if (accounting.reset(text).matches())
+        Matcher accounting = ACCOUNTING.matcher(text);
+        if (accounting.matches())
             return decorated(accounting.replaceFirst(accounting.group(2) == null ? "$1 0" : "-$1$2"));
         if (!hasDigit(text)) return Double.NaN;
+        if (matcher == null) matcher = (decimal == '.' ? WITH_POINT : WITH_COMMA).matcher("");
         boolean brackets = text.startsWith("(") && text.endsWith(")"); // an accountant's minus
         if (!matcher.reset(brackets ? text.substring(1, text.length() - 1) : text)
                 .matches()) return Double.NaN;

@@ -117,6 +117,7 @@ public final class ParsedColumn {
         char mark = text.tableDecimal == ',' ? ',' : '.', other = mark == ',' ? '.' : ',';
         ParsedColumn first = withMark(text, format, mark);
         if (first.invalid > 0) {
+            if (!text.hasMarks()) return first;
             ParsedColumn second = withMark(text, format, other);
             return second.invalid < first.invalid ? second : first;
         }

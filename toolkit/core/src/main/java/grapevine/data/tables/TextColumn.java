@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -87,8 +88,15 @@ public final class TextColumn {
     /** A copy of the cells of these rows, whose messages name a row by {@code place}. */
     TextColumn at(int[] rows, IntFunction<String> place) {
         TextColumn some = new TextColumn(name, place);
-        List<String> cells = cells();
-        for (int row : rows) some.add(cells.get(row));
+        byte[][] chunk = new byte[size][];
+        int[] from = new int[size], to = new int[size];
+        Cursor cell = cursor();
+        for (int row = 0; cell.advance(); row++) {
+            chunk[row] = cell.bytes;
+            from[row] = cell.from;
+            to[row] = cell.to;
+        }
+        for (int row : rows) some.add(chunk[row], from[row], to[row]);
         some.tableDecimal = tableDecimal;
         some.typed = typed;
         some.declared = declared;
@@ -184,6 +192,12 @@ public final class TextColumn {
         return rows;
     }
 
+    /** Whether any cell has a point or a comma. */
+    boolean hasMarks() {
+        for (Cursor cell = cursor(); cell.advance(); ) if (cell.has(c -> c == '.' || c == ',')) return true;
+        return false;
+    }
+
     /** The first row like the postcode 01067, near the top; -1 if there is none. Shorter ones are usually months or hours. */
     public int firstCode() {
         Cursor cell = cursor();
@@ -246,6 +260,12 @@ public final class TextColumn {
             while (bytes[end] != END) end++;
             to = end;
             return true;
+        }
+
+        /** Whether a byte of the cell passes a test; those beyond ASCII are negative. */
+        public boolean has(IntPredicate test) {
+            for (int at = from; at < to; at++) if (test.test(bytes[at])) return true;
+            return false;
         }
 
         public String text() {

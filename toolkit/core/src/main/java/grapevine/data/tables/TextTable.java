@@ -8,10 +8,13 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The cells of one file or table as text, by column. */
 public final class TextTable {
+    private static final Pattern NO_NAME = Pattern.compile("|Unnamed: [\\d.]+|\\.\\.\\.\\d+");
+
     private static final int SAMPLE = 200; // rows that show the decimal mark of the table
 
     /** So many cells are kept of a column that is left out, unless it may decide the test rows. */
@@ -249,7 +252,7 @@ public final class TextTable {
 
     /** Whether the header leaves this column without a name, as pandas and R do for their index. */
     public boolean isUnnamed(int column) {
-        return header.get(column).matches("|Unnamed: [\\d.]+|\\.\\.\\.\\d+");
+        return NO_NAME.matcher(header.get(column)).matches();
     }
 
     public TextColumn column(int position) {

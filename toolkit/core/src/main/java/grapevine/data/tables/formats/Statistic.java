@@ -1,11 +1,13 @@
 package grapevine.data.tables.formats;
 
 import grapevine.data.tables.CellFormat;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.DoubleStream;
 import org.apache.commons.math3.stat.descriptive.DescriptiveStatistics;
@@ -31,8 +33,8 @@ enum Statistic {
     /** A longer cell names none. */
     static final int LONGEST_NAME = 60;
 
-    private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\d]+"),
-            PERCENT = Pattern.compile("\\d\\d?(\\.\\d+)?%");
+    private static final Pattern PERCENT = Pattern.compile("\\d\\d?(\\.\\d+)?%");
+    private static final Set<String> ERROR_NAMES = Set.of("stderror", "standarderr", "standarderror");
     private static final Map<String, Statistic> BY_WORD = new HashMap<>();
 
     static {
@@ -47,18 +49,27 @@ enum Statistic {
 
     /** The words of a cell, in lower case and without punctuation. */
     static List<String> words(String cell) {
-        return Arrays.stream(BETWEEN_WORDS.split(cell.toLowerCase(Locale.ROOT), -1))
-                .filter(word -> !word.isEmpty())
-                .toList();
+        String text = cell.toLowerCase(Locale.ROOT);
+        List<String> words = new ArrayList<>();
+        for (int from = 0, to = 0; from < text.length(); from = ++to) {
+            while (to < text.length() && isInWord(text.codePointAt(to)))
+                to += Character.charCount(text.codePointAt(to));
+            if (to > from) words.add(text.substring(from, to));
+        }
+        return words;
+    }
+
+    private static boolean isInWord(int character) {
+        return Character.isLetter(character) || (character >= '0' && character <= '9');
     }
 
     /** The statistic in a name such as "Mean", "East Total" or "Sum of 2024"; null if there is none. */
     static Statistic named(String cell) {
-        if (PERCENT.matcher(cell).matches()) return QUARTILE;
+        if (cell.endsWith("%") && PERCENT.matcher(cell).matches()) return QUARTILE;
         List<String> words = cell.length() > LONGEST_NAME ? List.of() : words(cell);
         if (words.isEmpty() || CellFormat.AUTO.isMissingNumber(cell)) return null; // n/a is no count
         String joined = String.join("", words); // as of S.E.M.
-        if (joined.matches("(std|standard)err(or)?")) return ERROR;
+        if (ERROR_NAMES.contains(joined)) return ERROR;
         if (BY_WORD.containsKey(joined)) return BY_WORD.get(joined);
         return BY_WORD.getOrDefault(words.get(words.size() - 1), BY_WORD.get(words.get(0)));
     }

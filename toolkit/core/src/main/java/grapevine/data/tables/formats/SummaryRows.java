@@ -343,8 +343,7 @@ final class SummaryRows {
     /** Spares the cells of numbers a string each. */
     private static boolean mayBeName(TextColumn.Cursor cell, boolean belowName) {
         if (cell.to - cell.from > Statistic.LONGEST_NAME) return false;
-        for (int at = cell.from; at < cell.to; at++) if (cell.bytes[at] >= 'A') return true;
-        return belowName;
+        return belowName || cell.has(c -> c >= 'A');
     }
 
     /** A name that follows itself is a category. */

@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jgrapht.alg.util.UnionFind;
 
@@ -26,6 +28,8 @@ import org.jgrapht.alg.util.UnionFind;
 final class GroupColumn {
     private static final int FEW_GROUPS = 3, MANY_GROUPS = 10, ROWS_PER_GROUP = 3, HEAD = 50;
     private static final double REPEATS = 1.25;
+    private static final Predicate<String> MEASUREMENT =
+            Pattern.compile("-\\d+|-?\\d*[.,]\\d*[1-9].*").asMatchPredicate();
 
     private final List<TextTable> tables;
     private final String name;
@@ -83,17 +87,16 @@ final class GroupColumn {
 
     /** By the first cells of a column without a telling name. Numbers have to come in runs. */
     private static boolean mayShowGroups(List<String> cells) {
+        if (cells.isEmpty() || !mayHoldIds(cells.subList(0, Math.min(cells.size(), MANY_GROUPS)))) return false;
         long runs = IntStream.range(0, cells.size())
                 .filter(k -> k == 0 || !cells.get(k).equals(cells.get(k - 1)))
                 .count();
         boolean scattered = runs == cells.size() || runs > Set.copyOf(cells).size();
-        return !cells.isEmpty()
-                && !(scattered && cells.stream().allMatch(CellText::isNumber))
-                && mayHoldIds(cells.stream().limit(MANY_GROUPS).toList());
+        return !(scattered && cells.stream().allMatch(CellText::isNumber));
     }
 
     private static boolean mayHoldIds(List<String> cells) {
-        return cells.stream().noneMatch(cell -> cell.matches("-\\d+|-?\\d*[.,]\\d*[1-9].*") || DateParser.isDate(cell));
+        return cells.stream().noneMatch(MEASUREMENT.or(DateParser::isDate));
     }
 
     private boolean hasGroups() {

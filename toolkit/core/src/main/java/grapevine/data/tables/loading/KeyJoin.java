@@ -4,6 +4,7 @@ import static grapevine.base.Records.require;
 
 import grapevine.data.tables.Cells;
 import grapevine.data.tables.TextTable;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -27,9 +28,8 @@ public record KeyJoin(String key, boolean trusted, Consumer<String> notes) {
         List<Map<String, Integer>> rows = tables.stream().map(this::rowsByKey).toList();
         for (int t = 1; t < tables.size() && !trusted; t++)
             requireOneSpelling(first, rows.getFirst(), tables.get(t), rows.get(t));
-        List<String> common = rows.getFirst().keySet().stream()
-                .filter(one -> rows.stream().allMatch(other -> other.containsKey(one)))
-                .toList();
+        List<String> common = new ArrayList<>(rows.getFirst().keySet());
+        for (Map<String, Integer> other : rows.subList(1, rows.size())) common.retainAll(other.keySet());
         require(!common.isEmpty(), "Joined needs keys that are in all tables, got none in " + Cells.shown(key));
         notes.accept("joined " + Cells.count(common.size(), "row") + " by " + Cells.shown(key));
         for (TextTable table : tables)
@@ -51,7 +51,9 @@ public record KeyJoin(String key, boolean trusted, Consumer<String> notes) {
         Map<String, Integer> rows = new LinkedHashMap<>();
         List<String> cells = table.column(key).cells();
         for (int row = 0; row < cells.size(); row++) {
-            String own = AS_FLOAT.matcher(cells.get(row)).replaceFirst("$1");
+            String own = cells.get(row);
+            if (own.contains(".0") || own.contains(",0"))
+                own = AS_FLOAT.matcher(own).replaceFirst("$1");
             if (!own.isEmpty() && rows.put(own, row) != null)
                 throw new IllegalArgumentException(table.column(key)
                         .problem(row, "a key that no other row has", "merge such rows, or remove one"));
@@ -64,6 +66,7 @@ public record KeyJoin(String key, boolean trusted, Consumer<String> notes) {
             TextTable first, Map<String, Integer> own, TextTable other, Map<String, Integer> theirs) {
         Map<String, String> alone = new HashMap<>();
         own.keySet().stream().filter(one -> !theirs.containsKey(one)).forEach(one -> alone.put(bare(one), one));
+        if (alone.isEmpty()) return;
         for (String one : theirs.keySet())
             if (!own.containsKey(one) && alone.containsKey(bare(one)))
                 throw new IllegalArgumentException("Joined needs one spelling of each " + Cells.shown(key) + ", got "

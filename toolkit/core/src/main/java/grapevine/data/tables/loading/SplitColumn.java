@@ -139,11 +139,17 @@ final class SplitColumn {
         return true;
     }
 
+    private static boolean mayHaveLetter(String cell) {
+        for (int at = 0; at < cell.length(); at++) if (cell.charAt(at) >= 'A') return true;
+        return false;
+    }
+
     /** A few stray cells do not hide the column. */
     private static boolean marksParts(List<TextTable> tables, String column) {
+        boolean flag = KeyColumns.SPLIT_FLAG.test(column) || FLAG_WORD.test(column); // whose cells may be 0 and 1
         if (tables.stream().allMatch(table -> table.sample(column)
                 .head(MOST_WORDS)
-                .rowsWith(cell -> cell.isEmpty() || part(column, cell) != null)
+                .rowsWith(cell -> cell.isEmpty() || ((flag || mayHaveLetter(cell)) && part(column, cell) != null))
                 .isEmpty())) return false;
         Map<String, Integer> counts = new HashMap<>();
         for (TextColumn text : TextTable.samples(tables, column))
