@@ -29,6 +29,10 @@
       <artifactId>grapevine-pretrained</artifactId>
     </dependency>
     <dependency>
+      <groupId>grapevine</groupId>
+      <artifactId>grapevine-studies</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
       <version>${jmh.version}</version>

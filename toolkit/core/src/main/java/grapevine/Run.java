@@ -215,14 +215,17 @@ public final class Run extends Facade<LiveRun> implements AutoCloseable, Drawabl
      * <ul>
      *   <li>Its layers are dense layers on flat inputs, 2-d convolutions without groups and with equal padding on both
      *       sides, group normalisation with its scale and shift, dropout, layers in a row, and branches that are added.
+     *       Or it is the model {@code transformer}.
+     *   <li>Batch normalisation gets images, and the network has no dropout. The engine then computes the tests, and
+     *       batches with more than 130 million numbers in all layers' outputs.
      *   <li>An embedding is the first layer. An LSTM runs in one direction, with the batch first and without dropout,
      *       and one step of its output is taken, as by {@code x.get(":, -1")}.
      *   <li>Its activations are ReLU, leaky ReLU, tanh, sigmoid, GELU or swish. Its other functions reshape, pool
      *       globally by the average, or pool squares of up to 8 x 8 without overlap or padding.
-     *   <li>It has up to 16 million parameters, none of them frozen or shared. One example has up to 500,000 numbers in
-     *       all layers' outputs, and 130,000 in the overlapping windows of convolutions. Those with a stride of 1, at
-     *       least 32 channels in and out, and at least 64 output pixels do not count.
-     *   <li>The task is classification, several labels, regression or a variational autoencoder.
+     *   <li>It has up to 16 million parameters, none of them frozen or shared. One example has up to 4 million numbers in
+     *       all layers' outputs, and 500,000 in the overlapping windows of convolutions. Most convolutions with a stride
+     *       of 1 and at least 32 channels in and out do not count, nor do those with 128 filters or more.
+     *   <li>The task is classification, several labels, regression, language modelling or a variational autoencoder.
      *   <li>The engine is PyTorch on the CPU: Linux for x86 with AVX2 or for ARM, Windows for x86, or macOS on Apple
      *       silicon.
      * </ul>

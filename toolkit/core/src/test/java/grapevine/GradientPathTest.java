@@ -101,11 +101,11 @@ class GradientPathTest {
     @Test
     void otherReasonsAreNamedToo() {
         assertEquals(
-                GENERAL + "its convolutions have over 130,000 numbers in their windows for one example",
+                GENERAL + "its convolutions have over 500,000 numbers in their windows for one example",
                 path(around(() -> convolution()
-                        .setKernelShape(new Shape(33, 33))
+                        .setKernelShape(new Shape(65, 65))
                         .optStride(new Shape(1, 1))
-                        .optPadding(new Shape(16, 16))
+                        .optPadding(new Shape(32, 32))
                         .build())));
         assertEquals(
                 GENERAL + "the network has both batch normalisation and dropout",

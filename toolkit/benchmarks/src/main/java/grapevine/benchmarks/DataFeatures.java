@@ -9,7 +9,9 @@ import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.Shape;
 import grapevine.Experiment;
 import grapevine.algorithms.Decompositions;
+import grapevine.algorithms.Hdbscan;
 import grapevine.charts.Plot;
+import grapevine.charts.Tables;
 import grapevine.core.Engines;
 import grapevine.data.Csv;
 import grapevine.data.Joined;
@@ -68,6 +70,19 @@ final class DataFeatures {
             alone("graphFile", "links", 10_000, (links, folder) -> {
                 Path file = write(folder.resolve("a.txt"), List.of(), links, k -> "c" + k + " c" + (k + 1) % links);
                 return () -> Topology.read(file);
+            }),
+            alone("latexTable", "rows of 10 numbers", 100, (rows, folder) -> {
+                Csv numbers = new Csv(csv(folder.resolve("a.csv"), "x", rows, COLUMNS, "label"));
+                return () -> Tables.save(numbers.table(), folder.resolve("a.tex"));
+            }),
+            alone("hdbscan", "pairs of clients", 100_000, (pairs, _) -> {
+                double[] x =
+                        new SplittableRandom(0).doubles((int) Math.sqrt(pairs)).toArray();
+                double[][] distances = Arrays.stream(x)
+                        .mapToObj(
+                                a -> Arrays.stream(x).map(b -> Math.abs(a - b)).toArray())
+                        .toArray(double[][]::new);
+                return () -> new Hdbscan(5).clusters(distances);
             }),
             gap("ringGap", n -> Experiment.ring(n)),
             gap("randomGap", n -> Experiment.on(Topology.randomRegular(n, 4, 0))),

@@ -27,7 +27,8 @@ final class FeaturesReport extends Report {
 
     FeaturesReport(Options line) {
         super(NAME);
-        List<Feature> all = Stream.concat(DataFeatures.ALL.stream(), RunFeatures.ALL.stream())
+        List<Feature> all = Stream.of(DataFeatures.ALL, RunFeatures.ALL, StudyFeatures.ALL)
+                .flatMap(List::stream)
                 .toList();
         features = new Parameters(line).rows(all, Feature::name);
         budget = new Budget(0, 0, 3, 0, 0, 0).with(line);

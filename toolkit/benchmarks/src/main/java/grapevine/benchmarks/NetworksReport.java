@@ -44,6 +44,7 @@ final class NetworksReport extends PeerReport {
             "tanhPrivate",
             "mishPrivate",
             "resNet8",
+            "resNet8Private",
             "resNet20",
             "resNet20BatchNorm",
             "resNet20BatchNormExported",
@@ -95,9 +96,10 @@ final class NetworksReport extends PeerReport {
                 .batch(Workload.BATCH)
                 .gossipSgd(0.001);
         if (row.endsWith(EXPORTED)) return ring.model(Peer.exported("torch_networks.py", network));
-        if (!ACTIVATIONS.containsKey(network)) return ring.model(network);
-        Experiment small = ring.model(() -> small(ACTIVATIONS.get(network)));
-        return row.endsWith(PRIVATE) ? small.trainWith(new DpSgd(1, 1)) : small;
+        Experiment plain = ACTIVATIONS.containsKey(network)
+                ? ring.model(() -> small(ACTIVATIONS.get(network)))
+                : ring.model(network);
+        return row.endsWith(PRIVATE) ? plain.trainWith(new DpSgd(1, 1)) : plain;
     }
 
     private static Block small(Supplier<Block> activation) {

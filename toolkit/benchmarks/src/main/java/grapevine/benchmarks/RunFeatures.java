@@ -16,12 +16,15 @@ import grapevine.consensus.Krum;
 import grapevine.consensus.TrimmedMean;
 import grapevine.core.Compression;
 import grapevine.core.Consensus;
+import grapevine.core.Metric;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
 import grapevine.graph.Topology;
+import grapevine.metrics.ClassificationScores;
 import grapevine.metrics.OwnTestScores;
 import grapevine.metrics.PersonalAccuracy;
 import grapevine.privacy.DpSgd;
+import grapevine.privacy.MembershipInference;
 import grapevine.training.LocalLayers;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,6 +63,9 @@ final class RunFeatures {
             cohort("personalAccuracy", e -> e.metric(new PersonalAccuracy())),
             cohort("localLayers", e -> e.trainWith(new LocalLayers(1))),
             cohort("ownTestScores", e -> e.data(sites(e.topology().clients())).metric(new OwnTestScores())),
+            scores("membership", new MembershipInference()),
+            scores("classScores", new ClassificationScores()),
+            alone("removal", "clients, one removed in a fork", 10, (n, _) -> removal(n)),
             alone("sweep", "runs", 40, (runs, _) -> () -> sweep(runs).run(ROUNDS)),
             alone(
                     "savedSweep",
@@ -131,6 +137,25 @@ final class RunFeatures {
                                 .algorithm(new FedAvg(0.1))
                                 .evaluateEvery(10)),
                         100));
+    }
+
+    private static Feature scores(String name, Metric metric) {
+        return alone(
+                name,
+                "examples, and as many tests",
+                1000,
+                (n, _) -> rounds(
+                        Experiment.ring(8).data(Workload.noise("mlp", n, n)).metric(metric), 1));
+    }
+
+    private static Feature.Job removal(int n) {
+        return () -> {
+            try (Run trained = learning(Experiment.federated(n, n), "mlp(64)")
+                    .algorithm(new FedAvg(0.1))
+                    .run(1)) {
+                return trained.fork(e -> e.withoutClient(3)).run(ROUNDS);
+            }
+        };
     }
 
     /** Noise from so many sites, each of which has two test examples. */

@@ -65,7 +65,9 @@ public record Layout(List<Slice> slices) {
 
         /** The number of columns. */
         public int size() {
-            return shape.stream().mapToInt(Long::intValue).reduce(1, Math::multiplyExact);
+            int size = 1;
+            for (Long side : shape) size = Math.multiplyExact(size, side.intValue());
+            return size;
         }
     }
 

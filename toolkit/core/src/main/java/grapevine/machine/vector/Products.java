@@ -88,6 +88,10 @@ public final class Products {
     public static Matrix transpose(Matrix A, Matrix T) {
         if (A.rows != T.columns || A.columns != T.rows)
             throw new IllegalStateException("Bug: the shapes of matrices do not fit");
+        if (A.stride + T.stride == 1) { // one row or column, without gaps
+            A.reshape(1).copyTo(T.reshape(1));
+            return T;
+        }
         if (!NativeRoutines.TRANSPOSES) return A.transposeTo(T);
         try {
             NativeRoutines.Transpose.transpose(

@@ -73,12 +73,12 @@ final class Trainer {
                 && privacy.isEmpty()
                 && options.optimizer() == null
                 && options.options(GradientTransform.class).isEmpty();
-        visited(view.model());
+        visited(view.state().weights());
         training(true, () -> {
             if (plain) party.repeat(1, once -> descend(task, eta, steps));
             else party.repeat(steps, k -> step(gradients(task, loss, privacy), eta));
         });
-        visited(view.model());
+        visited(view.state().weights());
     }
 
     private void training(boolean onData, Runnable steps) {

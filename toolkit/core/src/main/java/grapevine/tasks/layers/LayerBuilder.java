@@ -20,7 +20,8 @@ import java.util.function.Supplier;
 public final class LayerBuilder {
     private static final int MOST_PARAMETERS = 1 << 24; // each thread may keep a copy
     private static final int MOST = 1 << 22; // numbers in all outputs for one example; threads keep their room
-    private static final int MOST_UNFOLDED = 1 << 17; // numbers in its unfolded windows; beyond, oneDNN is as fast
+    private static final int MOST_UNFOLDED = 1 << 19; // numbers in its unfolded windows; beyond, oneDNN is as fast
+    private static final int MANY_WINDOWS = 1 << 17; // numbers in all windows, above which dropout is the engine's
     private static final int MANY_FILTERS = 128; // beside whose products unfolding does not count
 
     private static final int CACHED = 1 << 19; // numbers in the outputs of a pass, if the examples are not too few
@@ -64,7 +65,7 @@ public final class LayerBuilder {
         if (wholeBatches && !dropouts.isEmpty())
             throw UnsupportedLayer.because("the network has both batch normalisation and dropout");
         boolean sequences = embeds || recurrent;
-        boolean engineMasks = (sequences || windows > MOST_UNFOLDED || numbers > CACHED) && !dropouts.isEmpty();
+        boolean engineMasks = (sequences || windows > MANY_WINDOWS || numbers > CACHED) && !dropouts.isEmpty();
         if (engineMasks && dropsSideBySide)
             throw UnsupportedLayer.because("the network has dropout in branches side by side");
         Sequence all = Sequence.simplified(layers);
@@ -137,7 +138,7 @@ public final class LayerBuilder {
         if (!winograd && !wide && filters < MANY_FILTERS) unfolded += overlapping;
         if (unfolded > MOST_UNFOLDED)
             throw UnsupportedLayer.because(
-                    "its convolutions have over 130,000 numbers in their windows for one example");
+                    "its convolutions have over 500,000 numbers in their windows for one example");
         return making(output, winograd ? new WinogradLayer(layer) : wide ? new WideConvolutionLayer(layer) : layer);
     }
 
