@@ -25,8 +25,10 @@ final class StudyFeatures {
                     "diffusion",
                     "steps",
                     10,
-                    (steps, _) -> () ->
-                            new DecentralizedDiffusion(4).fit(DIGITS, steps, 0).sample(10, 1)),
+                    (steps, _) -> () -> new DecentralizedDiffusion(4)
+                            .autoencoderSteps(steps)
+                            .fit(DIGITS, steps, 0)
+                            .sample(10, 1)),
             alone("expertBalancing", "steps", 20, (steps, _) -> () -> new AlfLb(8, 2, 0.003).fit(DIGITS, steps, 0)),
             alone("fewShot", "tasks", 20, (tasks, _) -> {
                 Dataset digits = DIGITS.load();

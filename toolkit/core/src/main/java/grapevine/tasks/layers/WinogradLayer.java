@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  */
 record WinogradLayer(ConvolutionLayer unfolded) implements Layer {
     private static final int LEAST_CHANNELS = 16; // in and out; with fewer, the products are too small
-    private static final int LEAST_PIXELS = 16; // with fewer, transforming the weights takes too long
+    private static final int LEAST_PIXELS = 64; // with fewer, transforming the weights takes too long
     private static final int TILE = 4, TERMS = 6, KERNEL = 3;
     private static final float[][] A = {
         {1, 0, 0, 0}, {1, 1, 1, 1}, {1, -1, 1, -1}, {1, 2, 4, 8}, {1, -2, 4, -8}, {0, 0, 0, 1}
