@@ -34,7 +34,7 @@ class GeneratedCodeTest {
             work.run();
             return new Layer.Output(input, D -> D);
         };
-        new DirectNetwork(layer, new CrossEntropy(), 1, 1, List.of(), false, true)
+        new DirectNetwork(layer, new CrossEntropy(), 1, 1, false, List.of(), false, true)
                 .losses(manager.ones(new Shape(rows, 1)), row -> ONE);
         return threads;
     }
