@@ -145,7 +145,7 @@ class NetworkTest {
         float[] pixels = new float[clients * BATCH * 2 * 14 * 15];
         for (int k = 0; k < pixels.length; k++) pixels[k] = random.nextFloat();
         NDArray models = manager.create(X, new Shape(clients, d)),
-                examples = manager.create(pixels, new Shape(clients * BATCH, 2, 14, 15));
+                examples = manager.create(pixels, new Shape((long) clients * BATCH, 2, 14, 15));
         int together = network.together(clients) == 1 ? 1 : clients;
         try (Learning learning = network.learn(Integer.MAX_VALUE)) {
             return learning.rows(
