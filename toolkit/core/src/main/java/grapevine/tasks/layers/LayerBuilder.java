@@ -25,7 +25,7 @@ public final class LayerBuilder {
     private static final int MANY_FILTERS = 128; // beside whose products unfolding does not count
 
     private static final int CACHED = 1 << 19; // numbers in the outputs of a pass, if the examples are not too few
-    private static final int WHOLE = 1 << 27; // the same if it must have a whole batch
+    private static final int WHOLE = 1 << 27; // numbers in the outputs of a pass with a whole batch
     private static final int LEAST_EXAMPLES = 16, MOST_EXAMPLES = 64; // of a pass; whole vectors
 
     private final Map<Parameter, Slice> slices;
@@ -37,7 +37,7 @@ public final class LayerBuilder {
     private final List<DropoutLayer> dropouts = new ArrayList<>();
     private boolean embeds, recurrent; // whether there is an embedding, and an LSTM
     private boolean single; // whether a pass must have a single example
-    private boolean wholeBatches; // whether it must have all examples of a batch
+    private boolean wholeBatches; // whether a pass must have all examples of a batch
     private boolean dropsSideBySide; // in several branches of a sum
 
     /**

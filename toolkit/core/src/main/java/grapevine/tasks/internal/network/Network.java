@@ -359,7 +359,7 @@ public final class Network implements AutoCloseable {
         return Optional.ofNullable(direct).filter(layers -> layers.takes(X) && !layers.wholeBatches());
     }
 
-    /** The same only for gradients, on batches of at most this size. */
+    /** What computes the gradients of these models directly, on batches of at most this size; empty if nothing does. */
     public Optional<DirectNetwork> directTraining(NDArray X, int batch) {
         return Optional.ofNullable(direct)
                 .filter(layers -> layers.takes(X) && (!layers.wholeBatches() || batch <= layers.together()));
