@@ -124,6 +124,9 @@ public final class Claim extends Facade<ClaimPlan> {
      * Claims only that the system is nearly as good as the rival: worse by less than this margin, > 0, in the unit of the
      * metric. With {@link #ratios}, 0.1 allows a factor of 1.1. It must still beat the floor, and the control unless that
      * is the same object as the rival.
+     *
+     * <p>If the system is certainly behind, by less than twice the margin, but the interval
+     * contains the margin, tables say "at the margin", and the answer is too noisy.
      */
     public Claim margin(double margin) {
         require(margin > 0 && Double.isFinite(margin), "margin(margin) needs a finite number > 0, got " + margin);
@@ -224,6 +227,10 @@ public final class Claim extends Facade<ClaimPlan> {
     /**
      * Does the runs on other machines, with the same results, like {@link Sweep#on}. Trials and the functions of
      * {@link Contender#measuredBy} have to be records, since lambdas cannot be sent.
+     *
+     * <p>The runs go out in stages: first those for tuning, or without tuning those of one seed,
+     * and then the final ones. The jobs of each stage are numbered from 0 again, so use the
+     * commands that were printed last.
      */
     public Claim on(Cluster cluster) {
         return at(RunPlaces::cluster).to(Arguments.required("on", cluster)::run);
@@ -239,6 +246,12 @@ public final class Claim extends Facade<ClaimPlan> {
 
     /**
      * Tunes, runs the reported seeds and judges.
+     *
+     * <p>It warns of each experiment whose runs end at chance level or with an exploded loss, which
+     * changes no verdict. For reused runs, this check needs the metric accuracy, dice, macroAuc or
+     * rmse. If all values of a grid diverge, the final runs use the lowest. If two score nearly the
+     * same, other seeds or another processor can change which wins; tuning on more seeds makes that
+     * rarer.
      *
      * @throws IllegalArgumentException if a contender is missing, the rival has no grid, the grids differ in size, or the system spends more
      *     than another contender

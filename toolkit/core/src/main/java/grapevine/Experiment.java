@@ -327,6 +327,12 @@ public final class Experiment extends Facade<ExperimentSettings> {
      *
      * <p>For two classes, it may return one logit z, which metrics and algorithms see as (0, z). {@code Bristle},
      * {@code FedGela} and {@code Kafal} refuse such a model, since they need an output for each class.
+     *
+     * <p>A layer of your own has to get its parameters from its {@code ParameterStore}. If it uses
+     * DJL's {@code GradientCollector} or {@code NDScope} itself, it must write
+     * {@code x.mul(x.getManager().create(2f))} for {@code x.mul(2)}, and likewise for {@code div}
+     * and {@code pow}. DJL may otherwise free the number before the backward pass, which gives a
+     * wrong gradient.
      */
     public Experiment model(Supplier<? extends Block> block) {
         return with(FromData::model).to(new FromData.Own(Arguments.required("model", block)));
@@ -340,6 +346,10 @@ public final class Experiment extends Facade<ExperimentSettings> {
     /**
      * Each client's batch normalisation uses the statistics of its own training examples, as it always does on a graph. By
      * default, a server pools those of the clients whose uploads have arrived, and they count as traffic.
+     *
+     * <p>A server's clients send their statistics uncompressed, and an attack cannot forge them, so
+     * attacks on messages need this call. The initial model has the statistics of all clients. On a
+     * graph, the mean model has those of all honest clients that have not crashed.
      */
     public Experiment localStatistics() {
         return with(FromData::localStatistics).to(true);
@@ -645,6 +655,12 @@ public final class Experiment extends Facade<ExperimentSettings> {
      * Writes the metrics and settings of each run to a subfolder of this folder while it runs, for {@code tensorboard
      * --logdir FOLDER}. Its forks, comparisons and sweeps write there too. The folder changes no number, and is no part of
      * the experiment's text, of {@code equals}, or of saved runs and pictures.
+     *
+     * <p>A subfolder's name ends in a hash of the experiment, so after an edit the new curve
+     * appears beside the old one. Running a cell again replaces its curve, and a continued run has
+     * one curve from round 0. Scalars are float32: each metric's mean, {@code _min} and
+     * {@code _max}, the costs under {@code cost/}, the scores of tuning under {@code tuning/}, and
+     * {@code diverged}. Claims, playgrounds and real peers write no logs.
      *
      * @throws IllegalArgumentException if the folder cannot be written; a later error only gives a warning
      */

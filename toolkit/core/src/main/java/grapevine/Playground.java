@@ -30,6 +30,11 @@ import java.util.List;
  * <p>Code can play too: {@code playground.step(100).choose("attack", "SignFlip").step(50)}. A change of the graph, the
  * learning rate, the network, the attack or the defence is a {@linkplain Run#fork fork}. Another algorithm or label skew
  * starts a new curve. A click on a client shows its round, as {@link Run#inspect} does. Scripts, and notebooks that a program runs, get a still picture.
+ *
+ * <p>Beyond about 16 clients, there is no room for their pictures, and beyond 2,000, only the first
+ * 2,000 are drawn. A still picture has 200 rounds, or as many as take two seconds, which are done
+ * on a copy. If the experiment holds something that cannot be printed, the code begins with
+ * {@code yourExperiment}.
  */
 public final class Playground implements AutoCloseable, Drawable {
     private final PlaySession session;

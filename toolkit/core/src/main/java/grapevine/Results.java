@@ -358,7 +358,13 @@ public final class Results extends Facade<SweepView> implements Drawable {
         return inside().chart();
     }
 
-    /** A heat map for settings whose scores cannot be compared: darker cells are nearer to the best of their setting. */
+    /**
+     * A heat map for settings whose scores cannot be compared: darker cells are nearer to the best
+     * of their setting.
+     *
+     * <p>The worst quarter of the cells share the lightest shade, so that a few failures do not
+     * hide the other differences.
+     */
     public Chart relativeHeatMap() {
         return inside().relativeHeatMap();
     }

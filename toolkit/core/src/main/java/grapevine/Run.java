@@ -174,6 +174,12 @@ public final class Run extends Facade<LiveRun> implements AutoCloseable, Drawabl
      *   <li>Under {@code ModestProtocol}, the network cannot change.
      * </ul>
      *
+     * <p>In all other cases, a new hyperparameter keeps the algorithm's state. A new metric is
+     * measured from the fork on. Delayed messages still arrive if their link or their sender is
+     * gone, but dropped shares of push-sum are lost with their link. Under {@code DpSgd}, a fork
+     * can change the noise and the batch size, and remove a client. It cannot remove rows, or
+     * change delta or whether the run is private.
+     *
      * @throws IllegalArgumentException if the run cannot go on with the change
      */
     public Run fork(UnaryOperator<Experiment> change) {

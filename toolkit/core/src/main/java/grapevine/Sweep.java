@@ -170,6 +170,10 @@ public final class Sweep extends Facade<SweepSettings> {
      * <p>An attack is tuned against the defender. For each rate and each value of the other tuned factors, it takes the
      * value with the worst held-out score, and the defender takes the best of these worst cases. A run that diverges
      * or fails is the worst. {@link #highest} and {@link #lowest} name the defender's goal.
+     *
+     * <p>Where an experiment has two records of one class, name the place, as in
+     * {@code "compressAnswers.fraction"}. A record's other components stay as they are, except that
+     * a {@code TopK} whose gamma equals its fraction keeps the two equal.
      */
     public Sweep tune(String hyperparameter, double... values) {
         return new Sweep(inside().tune(hyperparameter, new Hyperparameter(hyperparameter), boxed("tune", values)));
@@ -360,6 +364,11 @@ public final class Sweep extends Facade<SweepSettings> {
      * that it reads: an edit computes again, a restart does not. Before its runs are reused, the first rounds of one are
      * repeated as a check. Runs whose changes would go unnoticed, such as those with a class that no cell has defined,
      * are always computed, and a line says why.
+     *
+     * <p>Runs are also always computed if their code reads a library's object, such as a {@code
+     * Random}, changes a variable outside itself, or computes the name of a file. Let it read only
+     * numbers, strings, arrays, collections and your own records, keep what changes in the
+     * algorithm's state, and pass files as a {@code Path}.
      */
     public Sweep saveTo(Path file) {
         if (!Files.exists(Arguments.required("saveTo", file)))
@@ -392,6 +401,9 @@ public final class Sweep extends Facade<SweepSettings> {
      * more algorithm. A run is found by its experiment, rate, seed, rounds and budget, not by its name. The file is read
      * now and never written. Data are loaded only for runs that are computed; {@link #run} rejects them if they differ
      * from those of the published runs.
+     *
+     * <p>A file that was cut, or has lost a row or a value, is refused. To edit one on purpose,
+     * remove its last column, {@code cells.count}.
      */
     public Sweep reuse(Path published) {
         return at(RunPlaces::published).to(new PublishedRuns(List.of(Arguments.required("reuse", published))));

@@ -88,6 +88,9 @@ public record Timing(
      * <p>Who is late depends on what is really sent. So a round may call {@code step} with the clients that were drawn,
      * take that back, and call it again with those that arrive, which doubles the computing. FedAvg and gossip SGD
      * without compression need this only once.
+     *
+     * <p>The time counts from the start of the round. A deadline can be combined with
+     * {@code waitFor} or {@code buffer}.
      */
     public Timing deadline(double time) {
         return Change.of(this, Timing::deadline).to(time);

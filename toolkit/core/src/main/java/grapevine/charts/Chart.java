@@ -62,7 +62,14 @@ public final class Chart extends EditableChart<Chart> implements Drawable {
         this.export = export;
     }
 
-    /** A tablesaw figure in the colours and fonts of this toolkit, unless it has its own. */
+    /**
+     * A tablesaw figure in the colours and fonts of this toolkit, unless it has its own.
+     *
+     * <p>A second y axis needs its title and range in tablesaw's builder, since {@code y(...)}
+     * changes only the left axis. Give the layout {@code yAxis2(axis)}, where the axis has
+     * {@code side(Axis.Side.right)} and {@code overlaying(ScatterTrace.YAxis.Y)}, and give the
+     * trace {@code yAxis(ScatterTrace.YAxis.Y2)}.
+     */
     public static Chart of(Figure figure) {
         ObjectNode json = StrictJson.of(figure);
         if (!(figure instanceof JsonFigure)) Words.keep(json.withObject("/layout"), "title");

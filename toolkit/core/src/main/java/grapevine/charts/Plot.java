@@ -61,6 +61,19 @@ public sealed class Plot implements Drawable permits SweepPlot {
      * Plots columns of a table against the column x: {@code Plot.of(table, "round", "accuracy").colour("run")}. Rows with
      * the same x, colour and panel are shown as their mean, with an interval. A text column as y turns the plot sideways.
      *
+     * <p>Dates, times and durations are drawn to scale, and times with a zone in UTC. Ranges, ticks
+     * and {@code referenceAtX} then take seconds, for dates since 1970. Up to 25 bars or boxes
+     * stand at equal distances.
+     *
+     * <p>If x differs between repetitions, as times and bytes do, each repetition is interpolated
+     * linearly, and those that ran at an x are averaged. They are found by a column such as
+     * {@code seed} or {@code run_id}; with {@code lines()}, any column will do that changes only
+     * where x starts again. A repetition still counts less than one of its own steps before its
+     * start and after its end.
+     *
+     * <p>Along x, up to 12 values such as 0.1, 1 and iid are names. Rows without a name stand under
+     * one such as "no region". A colour without a finite value stays in the legend.
+     *
      * @param more further columns for y, which the column {@code metric} tells apart
      * @throws IllegalArgumentException if the table lacks a column
      */

@@ -133,7 +133,7 @@ public interface Algorithm<S extends Record & Algorithm.State> {
      *
      * <ul>
      *   <li>The model has fewer than 1,024 weights. With a server, this applies only below 50 clients.
-     *   <li>The experiment uses {@code gossipUntil}, or local layers with a server.
+     *   <li>The experiment uses {@code gossipUntil}.
      *   <li>Messages are delayed, duplicated, reordered, corrupted, or compressed with a memory on a graph.
      *   <li>The clients start at different models, and the server has not answered yet.
      * </ul>
@@ -172,6 +172,11 @@ public interface Algorithm<S extends Record & Algorithm.State> {
      *
      * <p>Under {@code DpSgd}, it draws new batches and new noise, which epsilon counts. Asynchronous rounds, a buffer, a
      * trace by virtual time and a sampling protocol are refused.
+     *
+     * <p>Keep {@code batch} and {@code localSteps} to get the same mini-batches; a client that has
+     * lost rows gets other ones. Under {@code deadline} or {@code waitFor}, clients that compute
+     * less may now finish in time. Secure aggregation has new masks, and real peers refuse a
+     * replay.
      *
      * @param t as the algorithm counts its rounds: from 0 at the fork that has started it
      * @return a round counted from 0 at the start of the first run

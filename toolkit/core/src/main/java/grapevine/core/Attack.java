@@ -30,6 +30,9 @@ public interface Attack {
     /**
      * The same with the round and the clients of {@code own}. Runs call only this.
      *
+     * <p>After {@code onUpdates()}, {@code own} is already the change of the model, so do not
+     * subtract {@code start}.
+     *
      * @param start the model with which each row of {@code own} began the round, without local layers
      */
     default NDArray forge(NDArray own, NDArray honest, NDArray start, RoundContext at) {

@@ -43,6 +43,9 @@ public interface ClientAlgorithm extends Algorithm<ClientModels> {
      * including {@code trainingLoss}, and so do a run's {@code scores} and {@code model}. Only {@code
      * meanModelAccuracy} and the like remain those of the mean of the clients' {@code model()}.
      *
+     * <p>If it returns anything but one network's outputs, such as the mean of two,
+     * {@code run.model(client)} is refused.
+     *
      * @param inputs some test examples, shape (b, ...)
      * @return an array shaped like the model's outputs, such as (b, classes)
      */

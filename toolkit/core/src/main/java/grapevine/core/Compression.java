@@ -98,6 +98,11 @@ public interface Compression {
 
     /**
      * Whether messages build on earlier ones. A neighbour that has missed some is sent them again, which is counted. With {@code asynchronous()}, the two messages of an exchange are compressed one by one.
+     *
+     * <p>Only then does {@code sent} get its earlier result as {@code known}; otherwise that is
+     * null, and {@code first} is true. For uploads to a server, the run instead remembers what
+     * earlier ones left out: A is the update plus that remainder, {@code known} is all zeros, and
+     * gamma is not used.
      */
     default boolean remembers() {
         return false;

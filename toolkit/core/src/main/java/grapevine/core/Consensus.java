@@ -58,6 +58,8 @@ public interface Consensus {
     /**
      * The most attackers that the operator withstands among so many rows. A run warns if an honest client or the server
      * merges more. By default all rows, which states no limit.
+     *
+     * <p>The run checks this only in the first 100 rounds of an attack.
      */
     default int toleratedAttackers(int rows) {
         return rows;

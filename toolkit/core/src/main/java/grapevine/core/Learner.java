@@ -67,6 +67,10 @@ public interface Learner {
      * <p>Under {@code DpSgd}, a loss gets one example at a time, and {@code loss()}, {@code classCounts()} and {@code
      * sameBatch()} are refused. A further network that never leaves the client can train {@code without(DpSgd.class)}.
      * From then on, only its own loss and {@code predict} can read it.
+     *
+     * <p>If {@code predict} uses a network that was trained without noise, epsilon is infinite. A
+     * run cannot notice a loss that copies private data into an outside variable, from which they
+     * are then sent.
      */
     Learner without(Class<? extends TrainingOption> kind);
 

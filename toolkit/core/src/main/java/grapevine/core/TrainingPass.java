@@ -2,7 +2,15 @@ package grapevine.core;
 
 import ai.djl.ndarray.NDArray;
 
-/** One forward pass of one client's model on b examples. Its arrays are freed afterwards; do not change them in place. */
+/**
+ * One forward pass of one client's model on b examples. Its arrays are freed afterwards; do not
+ * change them in place.
+ *
+ * <p>The last batch of an epoch may be short, and a large model may get a batch in several parts.
+ * Dropout drops the same units whichever loss you choose. Calls without gradients, such as
+ * {@code outputsOf}, use no dropout, except that a model with batch normalisation stays in training
+ * mode.
+ */
 public interface TrainingPass {
     /** The client's row in X. */
     int row();

@@ -328,6 +328,8 @@ public record Csv(
      * <p>Without patterns, the folder is refused if one of its other tables has most of the same columns, and is no
      * copy of a file that is read.
      *
+     * <p>Folders such as {@code year=2023/site=a} give one table with these further columns.
+     *
      * @throws IllegalArgumentException if a pattern is no glob
      */
     public Csv files(String... patterns) {
@@ -443,6 +445,13 @@ public record Csv(
      * nested object gives columns such as {@code address.city}. A text in JSON or a line in ARFF may have 20 million
      * characters. A {@code .gz} file may unpack to 10 MB or to 250 times its size, and beyond 2 GB to 20 times its
      * size.
+     *
+     * <p>A row of units below the header is recognised, and a row named Total or Average is skipped
+     * only if its numbers really are the sums or means of other rows. Codes that repeat and begin
+     * with 0, such as 01067, are categories.
+     *
+     * <p>Copies of a record go to the same side of the split. Equal rows count as copies if they
+     * have the same id, or so many equal digits that chance cannot explain it.
      *
      * @throws IllegalArgumentException with a line for each column that cannot be used, or if the table cannot fit
      * @throws java.io.UncheckedIOException if a file cannot be read

@@ -5,6 +5,11 @@ import java.util.List;
 /**
  * How data differ by client and round: distribution shift, concept drift and examples that arrive over time. Implement
  * it as a record whose answers depend only on its components and the example.
+ *
+ * <p>The mean model is tested on each client's version of the test set, and these scores are
+ * averaged. An algorithm that counts classes or sums over examples sees a repeated example several
+ * times. Pictures, counts of labels, class weights and a curriculum's order come from the data of
+ * round 0.
  */
 public interface Shift {
 

@@ -7,6 +7,10 @@ package grapevine.data;
  * <pre>{@code
  *   Experiment.ring(8).data(new Features(new Banking77(), "sentence-transformers/all-MiniLM-L6-v2"))
  * }</pre>
+ *
+ * <p>In a source of your own, each example has a text and the index of its class, and of its client
+ * if you name clients. The texts are split at random unless {@code partition} returns a {@code
+ * ByClient}. To count words in Thai, Lao, Khmer and Burmese, ICU's dictionaries find them.
  */
 public interface TextSource extends Source {
 

@@ -25,6 +25,9 @@ public interface GraphSchedule {
      * The graph of a round, such as {@code Topology.of(clients, edges)}, which need not be connected or have any link.
      * With a server, it is {@code Topology.served(clients, participants)}. Equal arguments must give equal graphs.
      *
+     * <p>One-way links need {@code UniformWeights}, or {@code ColumnStochasticWeights} with
+     * {@code PushSum}.
+     *
      * @param t the round, from 0; if a round has several exchanges, they are numbered on from it
      * @param whole the experiment's graph, of the same clients
      * @param random random numbers for this round, the same in every call

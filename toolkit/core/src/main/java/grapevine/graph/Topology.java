@@ -345,6 +345,9 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
     /**
      * How {@link #read} understands a file, and what it skips: a line for each decision.
      *
+     * <p>Tables of links and matrices may be workbooks. Titles, a row of units, a repeated header,
+     * last rows of sums or means, and footnotes are skipped.
+     *
      * @throws IllegalArgumentException if the file is missing or no graph
      */
     public static List<String> readNotes(Path file) {

@@ -76,6 +76,11 @@ public final class Laws {
      * <p>Eight clients run on a graph and with a server, under faults, compression, attacks, asynchrony and training
      * options. Each experiment is repeated with other data for one client. As long as no different message has reached a
      * party, its state, its memory and its test scores must stay the same, bit for bit. That takes some ten seconds.
+     *
+     * <p>The experiments have five rounds, or 15 pairwise exchanges, so a difference that begins
+     * later is not found. With a server, the runs are compared only until the server has heard from
+     * the changed client. If the law is broken without any option, the options of that network are
+     * skipped.
      */
     public static Findings locality(Algorithm<?> algorithm) {
         Trial trial = Trial.of(required("locality(algorithm)", algorithm));
@@ -153,7 +158,11 @@ public final class Laws {
         return broken.getOrDefault(law, Optional.of("")).isEmpty();
     }
 
-    /** Prints the laws that count, and returns the sum of the points for those that hold. */
+    /**
+     * Prints the laws that count, and returns the sum of the points for those that hold.
+     *
+     * <p>A law that the algorithm does not promise is not tested, and earns nothing.
+     */
     public double points(Map<Law, ? extends Number> points) {
         points.keySet().stream().sorted().map(this::line).forEach(System.out::println);
         FailedChecks.remove(this);

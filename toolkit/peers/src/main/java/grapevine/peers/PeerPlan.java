@@ -39,6 +39,11 @@ import java.util.stream.Stream;
  * <p>If the experiment reads a file, that file is only a sample. The plan gets its columns, sorted categories, classes and
  * statistics, but none of its rows, and each site brings its own. A data set that all can load by name, such as MNIST, is
  * split as in the simulation.
+ *
+ * <p>Options of {@code Csv} that choose test rows or scale each site by itself are refused, since
+ * they would act on the sample; a site names its test rows with {@code --test}. Under
+ * {@code DpSgd}, a site's real number of rows stays private, and one with far fewer than planned
+ * keeps its epsilon but learns less.
  */
 public final class PeerPlan {
     private final Experiment experiment;

@@ -50,6 +50,10 @@ import java.util.function.Supplier;
  * stays in it, and a note says so. The file keeps no trace of that mode for stochastic depth, for your own branches, or
  * for attention that is a model's only dropout, so these get no note.
  *
+ * <p>A tied parameter is held and sent once. Models need one input and one output, and may draw no
+ * random numbers but those of dropout and stochastic depth. {@code TORCH_PYTHON=python ./lab test
+ * --long ExportedGradientsTest} compares the gradients of ResNet-18 and MobileNetV3 with Python's.
+ *
  * @param file written by {@code torch.export.save}
  * @param sha256 the file's checksum, in hexadecimal digits; a file with another one is refused
  */

@@ -46,6 +46,16 @@ import java.util.function.Supplier;
  * refused. {@code LoraTest}, {@code PeftFilesTest} and {@code FrozenWeightsTest} compare losses, gradients and
  * generated text with transformers and PEFT.
  *
+ * <p>Each client's texts are joined with an empty line between them and without special tokens.
+ * Tokens at the end that fill no passage are left out, and a passage has the class of the text in
+ * which it begins. Each core accumulates its gradients over 128 tokens at a time, so larger batches
+ * take no more memory.
+ *
+ * <p>{@code generate} continues a text as it is, without a chat template. It stops at the
+ * {@code eos_token_id} of the model's {@code generation_config.json} or {@code config.json}, and
+ * applies its {@code repetition_penalty}. Its arguments replace the file's settings for length,
+ * sampling and beam search, and others that would change the text are refused.
+ *
  * @param model the frozen model
  * @param rank in (1), 1 to 1,024
  * @param alpha in (1), > 0

@@ -33,6 +33,20 @@ import java.util.concurrent.ConcurrentHashMap;
  * for more data (60). The token is sent to the endpoint alone, and is never saved or printed. If it has expired, a
  * public model is loaded without it.
  *
+ * <p>{@code HF_PROFILE} chooses one of the saved logins, and overrules {@code HF_TOKEN}. In the
+ * names of the cache's folders, {@code ~} and variables are expanded.
+ *
+ * <p>Each key in a model's files is followed as in transformers 5, is known to change nothing, or
+ * is refused by name. A tensor that the model has no place for is refused too, unless it belongs to
+ * the head of another task. An embedding and an output layer in the files are both used, even under
+ * {@code tie_word_embeddings}.
+ *
+ * <p>The tokenizer classes of BERT, XLM-RoBERTa, Llama, GPT-2, GPT-NeoX and Qwen2 take only the
+ * vocabulary and the special tokens from {@code tokenizer.json}, as in transformers.
+ * {@code TokenizersBackend} and {@code PreTrainedTokenizerFast} use that file as it is. So does a
+ * folder without {@code tokenizer_config.json}, where transformers takes the architecture's usual
+ * class.
+ *
  * @param name the model on the hub, such as {@code timm/resnet18.a1_in1k}; null for a folder
  * @param commit its exact revision, 40 hexadecimal digits; null for a folder
  * @param folder where the files are; null for a model on the hub

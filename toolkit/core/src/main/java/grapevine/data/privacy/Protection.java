@@ -7,6 +7,11 @@ import java.util.Optional;
  * What a private run asks of the readers of a user's data. They then split by {@link RowHashes}, and take scales and
  * categories from {@link NoisyStatistics}.
  *
+ * <p>Test and validation rows are drawn by their hashes, and partitions deal each row by its hash
+ * and its class. Label skew assumes equally large classes, so clients with rare classes get fewer
+ * rows. The estimates of scales and categories cost about one pass over the data, and up to 16 for
+ * a small table.
+ *
  * @param noise the run's noise multiplier
  * @param drawn the examples of one batch of each client together, or the participants of a round
  * @param clients their number if whole clients are protected; otherwise 0
