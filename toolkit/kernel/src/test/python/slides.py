@@ -195,7 +195,7 @@ class Exported(unittest.TestCase):
         self.assertEqual("More.", self.visible())
 
     def test_without_slide_types_headings_divide_and_pictures_are_inside_the_file(self) -> None:
-        picture = (NOTEBOOKS / "chart.png").read_bytes()
+        picture = (NOTEBOOKS.parent / "docs/images/kl-paper.png").read_bytes()
         (self.folder / "mine.png").write_bytes(picture)
         live = shows({"text/html": "<p>the live chart</p>", "image/png": base64.b64encode(picture).decode()})
         notebook = self.own(*map(new_markdown_cell, ["# A\n\na\n\n## B\n\nb", "![mine](mine.png)", "## C\n\nc"]), live)

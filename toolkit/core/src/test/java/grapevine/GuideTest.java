@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -30,9 +29,6 @@ class GuideTest {
 
     /** A shell command, and what it prints. */
     private static final Pattern COMMAND = Pattern.compile("```sh\n[^`]*```\\s*```text\n");
-
-    /** Their examples need modules that this one cannot use. */
-    private static final Set<String> OF_OTHER_MODULES = Set.of("reference/peers.md", "reference/pretrained.md");
 
     /** In the order of the index. */
     private static List<String> pagesIn(String folder) throws IOException {
@@ -55,9 +51,7 @@ class GuideTest {
     }
 
     static List<String> pagesWithExamples() throws IOException {
-        return Stream.concat(pages().stream(), referencePages().stream())
-                .filter(page -> !OF_OTHER_MODULES.contains(page))
-                .toList();
+        return Stream.concat(pages().stream(), referencePages().stream()).toList();
     }
 
     @Test
