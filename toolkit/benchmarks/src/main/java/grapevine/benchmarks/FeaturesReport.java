@@ -27,7 +27,7 @@ final class FeaturesReport extends Report {
 
     FeaturesReport(Options line) {
         super(NAME);
-        List<Feature> all = Stream.of(DataFeatures.ALL, RunFeatures.ALL, StudyFeatures.ALL)
+        List<Feature> all = Stream.of(DataFeatures.ALL, RunFeatures.ALL, ProtocolFeatures.ALL, StudyFeatures.ALL)
                 .flatMap(List::stream)
                 .toList();
         features = new Parameters(line).rows(all, Feature::name);

@@ -2,19 +2,29 @@ package grapevine.benchmarks;
 
 import static grapevine.benchmarks.Feature.alone;
 
+import grapevine.Experiment;
 import grapevine.data.Dataset;
 import grapevine.data.Digits;
+import grapevine.data.Showers;
+import grapevine.data.Sine;
 import grapevine.studies.AlfLb;
 import grapevine.studies.CartPole;
+import grapevine.studies.ConvexLoss;
+import grapevine.studies.ConvexSet;
 import grapevine.studies.DecentralizedDiffusion;
 import grapevine.studies.DecentralizedRag;
+import grapevine.studies.DirectionalAttacks;
 import grapevine.studies.FewShotClustering;
+import grapevine.studies.Gbnn;
 import grapevine.studies.Gbrl;
+import grapevine.studies.OnlineLearner;
+import grapevine.studies.OptimisticMirrorDescent;
 import grapevine.studies.PollutedSources;
 import grapevine.studies.SapoSwarm;
 import grapevine.studies.TextPolicy;
 import grapevine.studies.Web3Recommend;
 import java.util.List;
+import java.util.SplittableRandom;
 
 /** The published systems that average no models, as their pages call them. */
 final class StudyFeatures {
@@ -39,6 +49,16 @@ final class StudyFeatures {
                 PollutedSources sources = PollutedSources.madeUp(facts, 1);
                 return () -> DecentralizedRag.of(sources.documents(0)).start(0).learn(sources.questions());
             }),
+            alone("gbnn", "examples", 200, (n, _) -> () -> new Gbnn(new Showers(n, n, 0)).fit(5, 0)),
+            alone("mirrorDescent", "steps", 1000, (steps, _) -> () -> mirrorDescent(steps)),
+            alone("inputSearch", "steps", 100, (steps, _) -> {
+                var model = Experiment.complete(2).data(new Sine()).run(100).model();
+                return () -> new DirectionalAttacks()
+                        .on(model)
+                        .maximize(y -> y[0])
+                        .bounds(-1, 1)
+                        .run(steps, 0);
+            }),
             alone(
                     "gbrl",
                     "steps",
@@ -54,4 +74,12 @@ final class StudyFeatures {
                                     .fit(rounds, 0)));
 
     private StudyFeatures() {}
+
+    private static double mirrorDescent(int steps) {
+        OnlineLearner learner = new OptimisticMirrorDescent(true, 1).on(ConvexSet.simplex(100));
+        SplittableRandom random = new SplittableRandom(0);
+        for (int t = 0; t < steps; t++)
+            learner.observe(ConvexLoss.linear(random.doubles(100).toArray()));
+        return learner.regret();
+    }
 }

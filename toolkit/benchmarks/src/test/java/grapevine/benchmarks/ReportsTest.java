@@ -99,7 +99,7 @@ class ReportsTest {
     @Tag("long")
     void everyFeatureRunsOnItsSmallInput() throws CommandLineOptionException, IOException {
         FeaturesReport report = new FeaturesReport(line("Features -i 1"));
-        for (List<Feature> features : List.of(DataFeatures.ALL, RunFeatures.ALL))
+        for (List<Feature> features : List.of(DataFeatures.ALL, RunFeatures.ALL, ProtocolFeatures.ALL))
             for (Feature feature : features)
                 assertEquals("", report.timed(feature, feature.small()).note(), feature.name());
     }
