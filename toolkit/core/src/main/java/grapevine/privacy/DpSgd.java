@@ -25,6 +25,21 @@ import java.util.Map;
  * comes from a secret of yours. Algorithms, models and options that read the data in another way are refused, or make
  * epsilon infinite. {@code docs/how-to/privacy.md} has the details.
  *
+ * <p>In a table, a noisy median is each number's centre and fills gaps, a noisy typical distance is
+ * its scale, and features are cut off at five scales. A category gets a feature if its noisy count
+ * is far above 1, which may take 100 rows. If the others have a tenth of the rows, they share 256
+ * hashed features. The model keeps only those {@code replace} and {@code missingIn} rules that pass
+ * the same test, so give the others to the {@code Csv} for {@code predict}. {@code Standardised}
+ * and {@code Features} estimate a scale for each channel, for each of up to 64 features, or else
+ * one for all. If the latest rows are tested, one row can move another across the border, and
+ * counts twice.
+ *
+ * <p>Epsilon is also infinite with {@code FirstExamples}, {@code DrawnShards} or
+ * {@code WrongLabels}, a {@code Dataset} with scales from its own rows, validation or tuning where
+ * the latest rows are tested, label skew on data without classes, and a last feature of a
+ * {@code LibSvm} file that only one row has. If your own source treats each row by itself, pass its
+ * {@code load()}.
+ *
  * <p>Abadi et al., <a href="https://arxiv.org/abs/1607.00133">Deep Learning with Differential Privacy</a>, CCS 2016,
  * Algorithm 1, with the Rényi accountant of Mironov, Talwar, Zhang, <a href="https://arxiv.org/abs/1908.10530">2019</a>.
  *

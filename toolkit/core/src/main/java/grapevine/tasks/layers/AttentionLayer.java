@@ -24,6 +24,8 @@ import java.util.function.IntToDoubleFunction;
  * </pre>
  *
  * <p>It takes a block of queries at a time, with only the keys that these may see.
+ *
+ * <p>Touvron et al., <a href="https://arxiv.org/abs/2302.13971">LLaMA</a>, 2023, section 2.2.
  */
 final class AttentionLayer implements Layer {
     private static final int BLOCK = 32; // queries

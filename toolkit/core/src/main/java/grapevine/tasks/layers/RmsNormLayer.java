@@ -15,6 +15,8 @@ import grapevine.machine.vector.Scalar;
  *   dF/dx = r (gamma D - r x mean(gamma D r x))                           (3)
  * </pre>
  *
+ * <p>Touvron et al., <a href="https://arxiv.org/abs/2302.13971">LLaMA</a>, 2023, section 2.2.
+ *
  * @param gamma where it begins in the model
  */
 record RmsNormLayer(int channels, float epsilon, int gamma) implements Layer {

@@ -36,6 +36,9 @@ import java.util.function.ToIntFunction;
  * <pre>
  *   x = x + attention(rmsNorm(x)),    x = x + feedForward(rmsNorm(x))        in each layer        (1)
  * </pre>
+ *
+ * <p>It has RMS normalisation, rotary positions, and no biases or dropout. The gated feed-forward
+ * layer is 8/3 times as wide as the model, rounded up to a multiple of 16.
  */
 public final class Transformer extends AbstractBlock implements LanguageModel, FeatureBlock, DirectBlock {
     private static final int NUMBERS_AT_ONCE = 1 << 20; // tokens * width * layers; each takes about 130 bytes
