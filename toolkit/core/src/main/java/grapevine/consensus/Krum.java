@@ -8,8 +8,9 @@ import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import grapevine.core.Consensus;
 import grapevine.core.Promise;
+import grapevine.machine.Workers;
+import it.unimi.dsi.fastutil.doubles.DoubleHeapPriorityQueue;
 import java.util.Arrays;
-import java.util.PriorityQueue;
 import java.util.Set;
 
 /**
@@ -94,8 +95,8 @@ public record Krum(int attackers, int kept) implements Consensus {
                         Near.products(rows).toType(DataType.FLOAT64, false).toDoubleArray();
                 double[] squares = new double[products.length / r];
                 Arrays.setAll(squares, j -> products[j * r + j % r]);
-                for (int j = 0; j < squares.length; j++)
-                    scores[from * r + j] = score(products, squares, j, r, farthest);
+                int start = from * r;
+                Workers.eachShort(squares.length, j -> scores[start + j] = score(products, squares, j, r, farthest));
             }
         return first.getManager().create(scores, new Shape(groups, r, 1)).toType(first.getDataType(), false);
     }
@@ -121,14 +122,14 @@ public record Krum(int attackers, int kept) implements Consensus {
     private static double score(double[] products, double[] squares, int row, int r, int farthest) {
         int first = row - row % r;
         double sum = 0, lost = 0;
-        PriorityQueue<Double> far = new PriorityQueue<>(farthest + 1);
+        DoubleHeapPriorityQueue far = new DoubleHeapPriorityQueue(farthest + 1);
         for (int k = 0; k < r; k++) {
             double distance = Math.abs(squares[row] + squares[first + k] - 2 * products[row * r + k]);
             if (!(distance < Float.MAX_VALUE)) distance = Float.MAX_VALUE;
-            if (k < farthest || (farthest > 0 && distance > far.element())) {
-                far.add(distance);
+            if (k < farthest || (farthest > 0 && distance > far.firstDouble())) {
+                far.enqueue(distance);
                 if (k < farthest) continue;
-                distance = far.remove();
+                distance = far.dequeueDouble();
             }
             double next = sum + distance;
             lost += Math.min(sum, distance) - (next - Math.max(sum, distance));

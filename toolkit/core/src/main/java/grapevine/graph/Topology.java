@@ -431,8 +431,12 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
 
     /** Whether every link goes both ways. */
     public boolean symmetric() {
+        int[] matched = new int[clients()]; // of each client's neighbours, which are sorted
         for (int i = 0; i < clients(); i++)
-            for (int j : neighbors.get(i)) if (Collections.binarySearch(neighbors.get(j), i) < 0) return false;
+            for (int j : neighbors.get(i)) {
+                List<Integer> back = neighbors.get(j);
+                if (matched[j] == back.size() || back.get(matched[j]++) != i) return false;
+            }
         return true;
     }
 

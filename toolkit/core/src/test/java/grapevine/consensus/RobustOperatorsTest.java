@@ -8,11 +8,16 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.Shape;
+import grapevine.Experiment;
+import grapevine.Run;
 import grapevine.core.Consensus;
 import grapevine.core.Engines;
+import grapevine.core.Promise;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToDoubleFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -173,6 +178,36 @@ class RobustOperatorsTest {
                     .toDoubleArray();
             for (int g = 0; g < 10; g++)
                 assertEquals(krum(Arrays.copyOfRange(numbers, 200 * g, 200 * g + 200), 30), merged[g]);
+        }
+    }
+
+    /** Krum that counts the groups of rows that it merges. */
+    private record CountedKrum() implements Consensus {
+        static final AtomicLong GROUPS = new AtomicLong();
+
+        @Override
+        public Set<Promise> promises() {
+            return new Krum(3).promises();
+        }
+
+        @Override
+        public NDList merge(NDList parts, NDArray weights) {
+            GROUPS.addAndGet(weights.size(0));
+            return new Krum(3).merge(parts, weights);
+        }
+    }
+
+    @Test
+    void theManyClientsOfACompleteGraphShareOneMerge() {
+        double[] numbers = new SplittableRandom(0).doubles(100).map(x -> x * x).toArray();
+        try (Run run = Experiment.complete(100)
+                .consensusOnly(numbers)
+                .consensus(new CountedKrum())
+                .run(1)) {
+            CountedKrum.GROUPS.set(0);
+            run.run(1);
+            assertEquals(1, CountedKrum.GROUPS.get());
+            for (double[] model : run.models()) assertEquals(krum(numbers, 3), model[0], 1e-7);
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -208,5 +209,20 @@ class TopologyTest {
 
     private static void refused(String message, Executable call) {
         assertEquals(message, assertThrows(IllegalArgumentException.class, call).getMessage());
+    }
+
+    @Test
+    void aGraphIsSymmetricIfEachOfItsLinksHasOneBack() {
+        for (int links = 0; links < 1 << 12; links++) { // every graph of four clients
+            List<List<Integer>> neighbors = new ArrayList<>();
+            for (int i = 0, link = 0; i < 4; i++) {
+                neighbors.add(new ArrayList<>());
+                for (int j = 0; j < 4; j++)
+                    if (j != i && (links >> link++ & 1) == 1) neighbors.get(i).add(j);
+            }
+            boolean back = IntStream.range(0, 4).allMatch(i -> neighbors.get(i).stream()
+                    .allMatch(j -> neighbors.get(j).contains(i)));
+            assertEquals(back, new Topology("four", neighbors, 0, List.of()).symmetric(), neighbors.toString());
+        }
     }
 }

@@ -36,6 +36,7 @@ import java.util.stream.Stream;
 /** Who receives from whom in one exchange, and with what weight: the graph of the round without dropped messages. */
 public final class Links implements Averages {
     private static final int BLOCK = 1 << 18; // numbers of the clients that a thread merges at once
+    private static final int FEW = 64; // clients, who merge a complete graph's short rows fastest all together
 
     private final Delivery delivery;
     private final int clients;
@@ -301,8 +302,9 @@ public final class Links implements Averages {
         Optional<NDList> atOnce = own == sent && large ? how.merge(own, this) : Optional.empty();
         if (atOnce.isPresent()) return atOnce.get();
         if (once) return byServer(sent, how, null);
-        if (ClientByClient.large(own) && complete() && how.promises().contains(Promise.OWN_LIKE_OTHERS))
-            return onceForAll(own, sent, how);
+        if ((ClientByClient.large(own) || clients > FEW)
+                && complete()
+                && how.promises().contains(Promise.OWN_LIKE_OTHERS)) return onceForAll(own, sent, how);
         if (ClientByClient.pays(own)) return inBlocks(Rows.read(own), Rows.read(sent), how);
         List<NDList> merged = alike().values().stream()
                 .map(clients -> merge(own, sent, clients, own.head().getManager(), how))
