@@ -12,6 +12,11 @@
   <name>Grapevine studies</name>
   <description>Published systems whose clients have no models to average</description>
 
+  <properties>
+    <skip.studies.tests>false</skip.studies.tests> <!-- ./lab test sets it when it needs only the classes -->
+    <maven.test.skip>${skip.studies.tests}</maven.test.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>grapevine</groupId>
