@@ -249,6 +249,14 @@ def ordinary() -> Case:
     return net, torch.randn(5, 2, 17, 32)
 
 
+def normalised() -> Case:
+    """Batch normalisation brings a counter that no layer reads."""
+    conv, norm, x = nn.Conv2d(2, 4, 3, padding=1, bias=False), nn.BatchNorm2d(4), torch.randn(5, 2, 6, 7)
+    # A task answers with the statistics of the batch, as in training.
+    norm.running_var, norm.running_mean = torch.var_mean(conv(x).detach(), (0, 2, 3), correction=0)
+    return nn.Sequential(conv, norm, nn.ReLU(), nn.MaxPool2d(2), nn.Flatten(), nn.Linear(36, 3)), x
+
+
 def nearly_ordinary(function: Callable[[Any, Tensor], Tensor], groups: int = 1) -> Callable[[], Case]:
     def case() -> Case:
         parts = {"conv": nn.Conv2d(2, 2, 2, groups=groups), "square": nn.Linear(8, 8), "head": nn.Linear(8, 3)}
@@ -282,6 +290,7 @@ def torchvision(name: str, side: int = 32, batch: int = 32) -> Case:
 
 TINY: dict[str, Callable[[], Case]] = {
     **{case.__name__: case for case in (cnn, lstm, transformer, gru, regression, unet, tied, operators, ordinary)},
+    "normalised": normalised,
     "recurrent": lambda: lstm(dropout=0),
     "crossing": nearly_ordinary(crossing),
     "reused": nearly_ordinary(lambda m, h: m.square(m.square(h.flatten(1)).tanh())),

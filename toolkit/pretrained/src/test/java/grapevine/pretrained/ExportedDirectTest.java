@@ -51,6 +51,7 @@ class ExportedDirectTest {
     @CsvSource({
         "ordinary, ''",
         "recurrent, ''",
+        "normalised, ''",
         "crossing, the exported model has branches that cross",
         "reused, layer square (linear) of the exported model shares its parameters with another layer",
         "overwritten, the operator relu_ of the exported model changes a value that others read",

@@ -151,7 +151,6 @@ public final class Network implements AutoCloseable {
             throw UnsupportedLayer.because("the model takes its channels last");
         Shape example = InputLayout.shape(block, input).slice(1);
         DirectNetwork layers = DirectLayers.of(block, trained(), example, adapter.oneLogit(), loss, manager);
-        if (untrained.hasFrozen()) throw UnsupportedLayer.because("the model has frozen parameters");
         if (!givesTheOutputs(layers)) throw UnsupportedLayer.because("its outputs would differ from the engine's");
         return layers;
     }

@@ -29,10 +29,6 @@ final class UntrainedParameters {
         return frozen.isEmpty() && statistics.isEmpty();
     }
 
-    boolean hasFrozen() {
-        return !frozen.isEmpty();
-    }
-
     /** The means and variances of batch normalisation. */
     List<Parameter> statistics() {
         return statistics;
