@@ -5,6 +5,7 @@ import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.types.DataType;
 import grapevine.core.Consensus;
 import grapevine.core.Promise;
+import grapevine.core.traits.IgnoresRowOrder;
 import grapevine.machine.rows.RowCopies;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,7 +38,7 @@ import java.util.stream.IntStream;
  * @param operator merges the means; it must treat all rows alike, since a client's own row vanishes in a bucket
  * @param seed determines pi; a run replaces it in each exchange
  */
-public record Bucketing(int size, Consensus operator, long seed) implements Consensus {
+public record Bucketing(int size, Consensus operator, long seed) implements Consensus, IgnoresRowOrder {
 
     public Bucketing {
         if (size < 1) throw new IllegalArgumentException("Bucketing(size, operator) needs size >= 1, got " + size);

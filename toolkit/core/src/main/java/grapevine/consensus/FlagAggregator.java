@@ -8,6 +8,7 @@ import grapevine.base.Records;
 import grapevine.base.stored.Added;
 import grapevine.core.Consensus;
 import grapevine.core.Promise;
+import grapevine.core.traits.IgnoresRowOrder;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Set;
@@ -49,7 +50,8 @@ import org.ejml.interfaces.decomposition.EigenDecomposition_F64;
  * @param iterations number of iterations of (2) and (3), >= 1
  * @param regularisation lambda in (5), in [0, 10000]
  */
-public record FlagAggregator(int dimension, int iterations, @Added("0.0") double regularisation) implements Consensus {
+public record FlagAggregator(int dimension, int iterations, @Added("0.0") double regularisation)
+        implements Consensus, IgnoresRowOrder {
     private static final double ROUNDING = 1e-9; // smaller eigenvalues are rounding errors
     private static final int STRONGEST =
             10_000; // beyond it, rounding could lose the gradients beside their differences

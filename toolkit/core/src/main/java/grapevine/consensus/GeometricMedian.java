@@ -5,6 +5,7 @@ import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
 import grapevine.core.Consensus;
 import grapevine.core.Promise;
+import grapevine.core.traits.IgnoresRowOrder;
 import java.util.Set;
 
 /**
@@ -25,7 +26,7 @@ import java.util.Set;
  *
  * @param iterations number of iterations of (2), >= 1
  */
-public record GeometricMedian(int iterations) implements Consensus {
+public record GeometricMedian(int iterations) implements Consensus, IgnoresRowOrder {
     private static final double NEAREST = 1e-12; // smallest squared distance in (2), avoids division by zero
 
     public GeometricMedian {

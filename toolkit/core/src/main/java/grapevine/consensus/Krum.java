@@ -8,6 +8,7 @@ import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import grapevine.core.Consensus;
 import grapevine.core.Promise;
+import grapevine.core.traits.IgnoresRowOrder;
 import grapevine.machine.Workers;
 import it.unimi.dsi.fastutil.doubles.DoubleHeapPriorityQueue;
 import java.util.Arrays;
@@ -32,7 +33,7 @@ import java.util.Set;
  * @param attackers f in (1), >= 1
  * @param kept m in (2), >= 1
  */
-public record Krum(int attackers, int kept) implements Consensus {
+public record Krum(int attackers, int kept) implements Consensus, IgnoresRowOrder {
     private static final int PRODUCTS = 1 << 18; // inner products that are held at once
 
     public Krum {

@@ -12,10 +12,10 @@ import grapevine.Experiment;
 import grapevine.Run;
 import grapevine.core.Consensus;
 import grapevine.core.Engines;
-import grapevine.core.Promise;
+import grapevine.core.traits.IgnoresRowOrder;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.Set;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToDoubleFunction;
@@ -182,13 +182,8 @@ class RobustOperatorsTest {
     }
 
     /** Krum that counts the groups of rows that it merges. */
-    private record CountedKrum() implements Consensus {
+    private record CountedKrum() implements Consensus, IgnoresRowOrder {
         static final AtomicLong GROUPS = new AtomicLong();
-
-        @Override
-        public Set<Promise> promises() {
-            return new Krum(3).promises();
-        }
 
         @Override
         public NDList merge(NDList parts, NDArray weights) {
@@ -209,5 +204,24 @@ class RobustOperatorsTest {
             assertEquals(1, CountedKrum.GROUPS.get());
             for (double[] model : run.models()) assertEquals(krum(numbers, 3), model[0], 1e-7);
         }
+    }
+
+    /** Keeps the client's own row, and leaves its promises as they are by default. */
+    private record OwnRow() implements Consensus {
+        @Override
+        public NDList merge(NDList parts, NDArray weights) {
+            return new NDList(parts.head().get(":, 0"));
+        }
+    }
+
+    @Test
+    void aUsersOperatorGetsEachClientsOwnRowFirstAlsoOnALargeCompleteGraph() {
+        for (Experiment complete : List.of(
+                Experiment.complete(100).consensusOnly(),
+                Experiment.complete(3).model("mlp(64)").gossipSgd(0.1).differentStarts()))
+            try (Run run = complete.consensus(new OwnRow()).run(0)) {
+                double apart = run.value("consensusDistance");
+                assertEquals(apart, run.run(1).value("consensusDistance"), 0.01 * apart);
+            }
     }
 }

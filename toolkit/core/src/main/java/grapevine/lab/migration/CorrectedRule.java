@@ -377,6 +377,11 @@ enum CorrectedRule {
             "",
             "Ocfl formed its clusters without the clients whose messages were dropped",
             setup -> is(setup, Ocfl.class) && !setup.channel().equals(new Channel())),
+    ONE_MERGE_FOR_ALL(
+            7,
+            "",
+            "your own operator could get another client's row first on a complete graph",
+            RuleConcerns::mayShareOwnMerge),
     SAMPLED_CLIENTS(7, "", "final scores came from a sample of the clients", RuleConcerns::samplesClients),
     NORMALS_OF_EACH_JAVA(7, "", "normal noise depended on the version of Java", RuleConcerns::drawsNormals),
     SEEDED_NOISE(

@@ -19,8 +19,10 @@ import grapevine.channel.LogNormalTime;
 import grapevine.channel.Quantized;
 import grapevine.channel.RandomK;
 import grapevine.channel.TopK;
+import grapevine.core.Consensus;
 import grapevine.core.GradientPrivacy;
 import grapevine.core.LocalParameters;
+import grapevine.core.Promise;
 import grapevine.core.evaluation.TestSample;
 import grapevine.data.HeldOut;
 import grapevine.data.ImageFolder;
@@ -87,6 +89,16 @@ final class RuleConcerns {
                 || within(setup)
                         .map(Object::getClass)
                         .anyMatch(type -> type.getClassLoader() != null && !CodeHash.isToolkit(type));
+    }
+
+    static boolean mayShareOwnMerge(Setup setup) {
+        Consensus operator = setup.consensus();
+        long n = setup.topology().clients();
+        return operator != null
+                && !CodeHash.isToolkit(operator.getClass())
+                && operator.promises().contains(Promise.OWN_LIKE_OTHERS)
+                && !setup.served()
+                && (setup.graphs() != null || setup.topology().links() == n * (n - 1));
     }
 
     static boolean mayPull(Setup setup) {

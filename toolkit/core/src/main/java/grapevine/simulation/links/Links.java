@@ -10,6 +10,7 @@ import grapevine.core.Averages;
 import grapevine.core.Consensus;
 import grapevine.core.Messages.Message;
 import grapevine.core.Promise;
+import grapevine.core.traits.IgnoresRowOrder;
 import grapevine.core.traits.TrimsCoordinates;
 import grapevine.machine.OnHeap;
 import grapevine.machine.RowSums;
@@ -302,9 +303,8 @@ public final class Links implements Averages {
         Optional<NDList> atOnce = own == sent && large ? how.merge(own, this) : Optional.empty();
         if (atOnce.isPresent()) return atOnce.get();
         if (once) return byServer(sent, how, null);
-        if ((ClientByClient.large(own) || clients > FEW)
-                && complete()
-                && how.promises().contains(Promise.OWN_LIKE_OTHERS)) return onceForAll(own, sent, how);
+        if (how instanceof IgnoresRowOrder && (ClientByClient.large(own) || clients > FEW) && complete())
+            return onceForAll(own, sent, how);
         if (ClientByClient.pays(own)) return inBlocks(Rows.read(own), Rows.read(sent), how);
         List<NDList> merged = alike().values().stream()
                 .map(clients -> merge(own, sent, clients, own.head().getManager(), how))
