@@ -251,9 +251,9 @@ def ordinary() -> Case:
 
 def normalised() -> Case:
     """Batch normalisation brings a counter that no layer reads."""
-    conv, norm, x = nn.Conv2d(2, 4, 3, padding=1, bias=False), nn.BatchNorm2d(4), torch.randn(5, 2, 6, 7)
-    # A task answers with the statistics of the batch, as in training.
-    norm.running_var, norm.running_mean = torch.var_mean(conv(x).detach(), (0, 2, 3), correction=0)
+    conv, norm, x = nn.Conv2d(2, 4, 3, padding=1, bias=False), nn.BatchNorm2d(4), torch.randn(4, 2, 6, 7)
+    # A task estimates the statistics on a batch of 32, which it fills by repeating its examples.
+    norm.running_var, norm.running_mean = torch.var_mean(conv(x.repeat(8, 1, 1, 1)).detach(), (0, 2, 3))
     return nn.Sequential(conv, norm, nn.ReLU(), nn.MaxPool2d(2), nn.Flatten(), nn.Linear(36, 3)), x
 
 
