@@ -9,10 +9,10 @@ import ai.djl.ndarray.types.Shape;
 import grapevine.core.Consensus;
 import grapevine.core.Promise;
 import grapevine.core.traits.IgnoresRowOrder;
-import grapevine.machine.Workers;
-import it.unimi.dsi.fastutil.doubles.DoubleHeapPriorityQueue;
 import java.util.Arrays;
+import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Krum and multi-Krum: scores each row by its distances to the other rows nearest to it, and takes the row with the
@@ -97,7 +97,9 @@ public record Krum(int attackers, int kept) implements Consensus, IgnoresRowOrde
                 double[] squares = new double[products.length / r];
                 Arrays.setAll(squares, j -> products[j * r + j % r]);
                 int start = from * r;
-                Workers.eachShort(squares.length, j -> scores[start + j] = score(products, squares, j, r, farthest));
+                IntStream.range(0, squares.length)
+                        .parallel()
+                        .forEach(j -> scores[start + j] = score(products, squares, j, r, farthest));
             }
         return first.getManager().create(scores, new Shape(groups, r, 1)).toType(first.getDataType(), false);
     }
@@ -123,14 +125,14 @@ public record Krum(int attackers, int kept) implements Consensus, IgnoresRowOrde
     private static double score(double[] products, double[] squares, int row, int r, int farthest) {
         int first = row - row % r;
         double sum = 0, lost = 0;
-        DoubleHeapPriorityQueue far = new DoubleHeapPriorityQueue(farthest + 1);
+        PriorityQueue<Double> far = new PriorityQueue<>(farthest + 1);
         for (int k = 0; k < r; k++) {
             double distance = Math.abs(squares[row] + squares[first + k] - 2 * products[row * r + k]);
             if (!(distance < Float.MAX_VALUE)) distance = Float.MAX_VALUE;
-            if (k < farthest || (farthest > 0 && distance > far.firstDouble())) {
-                far.enqueue(distance);
+            if (k < farthest || (farthest > 0 && distance > far.element())) {
+                far.add(distance);
                 if (k < farthest) continue;
-                distance = far.dequeueDouble();
+                distance = far.remove();
             }
             double next = sum + distance;
             lost += Math.min(sum, distance) - (next - Math.max(sum, distance));
