@@ -56,7 +56,7 @@ public interface Cluster {
      * sees the file. The sweep prints the commands; then run the same cell again.
      *
      * <p>A job's exit status is 0 if its run ended or diverged, 1 if it failed, and 2 if the file
-     * or the job does not exist or Java is too old. Waiting jobs keep their numbers, and a killed
+     * or the job does not exist. Waiting jobs keep their numbers, and a killed
      * one still waits. A relative name in your own code is looked for in the folder in which the
      * job starts.
      *

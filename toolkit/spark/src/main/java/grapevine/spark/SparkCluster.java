@@ -1,8 +1,6 @@
 package grapevine.spark;
 
 import grapevine.Cluster;
-import grapevine.lab.code.JavaNeeds;
-import grapevine.lab.store.JobParcel;
 import java.nio.file.Path;
 import java.util.AbstractMap.SimpleImmutableEntry;
 import java.util.ArrayList;
@@ -20,6 +18,7 @@ import org.apache.spark.util.CollectionAccumulator;
 /** Apache Spark, with one task per run. It is started for each sweep, and stopped at its end. */
 public final class SparkCluster implements Cluster {
     private static final int INTERVAL = 200; // milliseconds between looks for answers
+    private static final int OLDEST_JAVA = 25; // for which the toolkit is compiled
 
     private static Thread stopping = new Thread();
 
@@ -48,11 +47,8 @@ public final class SparkCluster implements Cluster {
                     + "; Spark takes some seconds to start.");
             JavaSparkContext spark = Settings.start(master);
             try {
-                int java = prepareWorkers(spark);
-                for (; !jobs.isEmpty(); jobs = ready.get()) {
-                    JobParcel.javaNeeds(jobs).require("on(cluster)", "the workers", java);
-                    run(spark, jobs, answered);
-                }
+                prepareWorkers(spark);
+                for (; !jobs.isEmpty(); jobs = ready.get()) run(spark, jobs, answered);
             } finally {
                 stopping = new Thread(spark::close, "stopping Spark"); // takes a second or two
                 stopping.start();
@@ -62,24 +58,23 @@ public final class SparkCluster implements Cluster {
         }
     }
 
-    /** Asks the workers that are there what they are, and names the jars that come with their first run. Returns their oldest version of Java. */
-    private int prepareWorkers(JavaSparkContext spark) throws InterruptedException {
-        if (Settings.isEmbedded(master)) return Runtime.version().feature();
+    /** Asks the workers that are there what they are, and names the jars that come with their first run. */
+    private void prepareWorkers(JavaSparkContext spark) throws InterruptedException {
+        if (Settings.isEmbedded(master)) return;
         CollectionAccumulator<Entry<String, Integer>> answers = spark.sc().collectionAccumulator();
         JavaFutureAction<Void> asking = WorkerProbe.ask(spark, answers);
         boolean answered = false;
         while (!answered) answered = done(spark, asking);
         int java = answers.value().stream().mapToInt(Entry::getValue).min().orElseThrow();
-        if (java < JavaNeeds.OLDEST)
-            throw new IllegalArgumentException("on(cluster) needs Java " + JavaNeeds.OLDEST
+        if (java < OLDEST_JAVA)
+            throw new IllegalArgumentException("on(cluster) needs Java " + OLDEST_JAVA
                     + " or later on the workers, got " + java + "; install it there and set JAVA_HOME");
-        if (!Settings.sendsJars(master)) return java;
+        if (!Settings.sendsJars(master)) return;
         for (String jar : Settings.jars()) spark.addJar(Path.of(jar).toUri().toString());
         for (String platform :
                 answers.value().stream().map(Entry::getKey).distinct().toList())
             for (NativeJars.Artifact jar : NativeJars.missing(platform, Settings.classPath()))
                 NativeJars.find(jar).ifPresent(path -> spark.addJar(path.toUri().toString()));
-        return java;
     }
 
     /** Does some jobs. Entries have their positions as keys, since Spark can read them without this module. */

@@ -37,7 +37,6 @@ public record JobFile(Path file, OwnFunctions functions) implements Machines {
             while (take(jobs, ready, answers, answered)) jobs = ready.get();
             if (jobs.isEmpty()) return;
             List<ByteBuffer> waiting = jobs.stream().map(ByteBuffer::wrap).toList();
-            System.out.print(JobParcel.javaNeeds(jobs).note());
             FileLocks.update(file, () -> write(waiting));
         } catch (IOException e) {
             throw new UncheckedIOException(
@@ -87,7 +86,6 @@ public record JobFile(Path file, OwnFunctions functions) implements Machines {
         Object[] jobs = Parcel.unpack(Files.readAllBytes(file));
         require(n < jobs.length, "job needs N in 0 .. " + (jobs.length - 1) + ", got " + n);
         byte[] job = (byte[]) jobs[n];
-        JobParcel.of(job).javaNeeds().requireHere("job " + n); // no answer, so it waits for another machine
         String batch = Long.toString(Files.getLastModifiedTime(file).toMillis(), Character.MAX_RADIX);
         RunResult answer = RunResult.parse(worker.apply(job)).inBatch(batch); // the jobs that one cell has written
         new Answers(file).write(JobParcel.of(job), answer);

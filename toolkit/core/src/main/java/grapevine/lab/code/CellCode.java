@@ -3,9 +3,11 @@ package grapevine.lab.code;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.classfile.ClassFile;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.net.URL;
+import java.nio.ByteBuffer;
 import java.security.CodeSource;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -31,6 +33,7 @@ public final class CellCode {
     static final String COMPUTES = "do_it$"; // in the names of the methods that compute a variable
     static final String LAMBDA = "lambda$"; // begins the name of a method that holds the body of a lambda
     private static final String COMPUTES_VAR = "do_it$Aux"; // the same for one that is declared with var
+    private static final int VERSION_AT = 6; // the offset of the major version in a class file
 
     private final List<String> omitted;
 
@@ -56,6 +59,17 @@ public final class CellCode {
 
     public CellCode() {
         this(false);
+    }
+
+    /**
+     * A class file as the running Java loads it. One of a later compiler only needs to name this version, since new
+     * syntax either becomes old instructions or calls new classes.
+     */
+    public static byte[] loadable(byte[] code) {
+        int running = ClassFile.latestMajorVersion();
+        ByteBuffer lowered = ByteBuffer.wrap(code.clone());
+        if (lowered.getShort(VERSION_AT) > running) lowered.putShort(VERSION_AT, (short) running);
+        return lowered.array();
     }
 
     /** @param withoutVar whether {@link #addAround} also ignores what computes a {@code var}, unlike in stored keys */

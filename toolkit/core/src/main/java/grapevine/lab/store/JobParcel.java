@@ -2,7 +2,6 @@ package grapevine.lab.store;
 
 import grapevine.base.stored.Added;
 import grapevine.base.stored.Persistent;
-import grapevine.lab.code.JavaNeeds;
 import grapevine.lab.code.NamedFiles;
 import grapevine.lab.keys.CompactMark;
 import grapevine.lab.keys.StoredKey;
@@ -41,7 +40,7 @@ public final class JobParcel {
      * @param renamed not read; false is among the bytes that name the answer of a job without a key
      * @param files see {@link RunIdentity#files}
      * @param compiled not read
-     * @param java the uses of {@link JavaNeeds}; null if there are none
+     * @param java not read
      * @param marked true if its name has the {@link CompactMark}; else null
      */
     @Persistent("job files")
@@ -78,7 +77,6 @@ public final class JobParcel {
     private static JobParcel pack(JobContents job, BiConsumer<Object, Map<String, Object>> change, boolean mark) {
         Parcel packer = new Parcel("on(cluster) needs", change);
         byte[] parcel = packer.packed(job.values().toArray(Object[]::new)), constants = packer.constants();
-        Map<String, Integer> java = packer.javaNeeds().uses();
         Label label = new Label(
                 job.key().map(StoredKey::hash).name(),
                 job.key().obstacle(),
@@ -86,7 +84,7 @@ public final class JobParcel {
                 false,
                 job.files(),
                 null,
-                java.isEmpty() ? null : java,
+                null,
                 (mark && packer.hasCountedNeighbors()) ? true : null);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
@@ -119,18 +117,8 @@ public final class JobParcel {
         return in.readNBytes(in.readInt());
     }
 
-    /** What some jobs need of Java, as their sender found. */
-    public static JavaNeeds javaNeeds(List<byte[]> jobs) {
-        return JavaNeeds.all(jobs.stream().map(job -> of(job).javaNeeds()).toList());
-    }
-
-    public JavaNeeds javaNeeds() {
-        return new JavaNeeds(label.java == null ? Map.of() : label.java);
-    }
-
-    /** Loads the code, and rejects an old Java, and files and constants that differ from the notebook's. */
+    /** Loads the code, and rejects files and constants that differ from the notebook's. */
     public Object[] unpack() {
-        javaNeeds().requireHere("a job");
         try {
             NamedFiles.requireSame(label.files);
         } catch (IOException e) {

@@ -16,7 +16,6 @@ import grapevine.graph.files.NamedGraph;
 import grapevine.lab.code.CellCode;
 import grapevine.lab.code.Constants;
 import grapevine.lab.code.Fields;
-import grapevine.lab.code.JavaNeeds;
 import grapevine.lab.code.Text;
 import grapevine.lab.formats.StoredGraphs;
 import grapevine.lab.formats.StoredNames;
@@ -38,7 +37,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +55,6 @@ public final class Parcel {
     private static final int MOST_LISTED = 10_000; // clients of a server's graph whose neighbours are plain lists
 
     private final CellCode code = new CellCode();
-    private final Set<Class<?>> types = new LinkedHashSet<>(); // of all that was written
     private final String needs;
     private final BiConsumer<Object, Map<String, Object>> change;
     private boolean counted;
@@ -160,11 +157,6 @@ public final class Parcel {
         return counted;
     }
 
-    /** What the code that was packed needs of Java. */
-    JavaNeeds javaNeeds() {
-        return JavaNeeds.of(code.classes, types);
-    }
-
     /** Paths would arrive absolute, and so look changed. */
     private boolean canBeSent(Object value) {
         try {
@@ -209,7 +201,7 @@ public final class Parcel {
         require(
                 parts[0].equals(FORMAT),
                 "a job needs the format " + FORMAT + ", got " + parts[0] + "; update Grapevine on this machine");
-        ClassLoader loader = new Typed(JavaNeeds.loadable((Map<String, byte[]>) parts[1], toolkit), toolkit);
+        ClassLoader loader = new Typed((Map<String, byte[]>) parts[1], toolkit);
         for (byte[] variable : (List<byte[]>) parts[2]) set(read(loader, variable));
         Object[] states = constants.length == 0 ? new Object[0] : read(loader, constants);
         for (int k = 0; k < states.length; k += 3) Constants.restore(field(states[k], states[k + 1]), states[k + 2]);
@@ -277,7 +269,6 @@ public final class Parcel {
 
         @Override
         protected void annotateClass(Class<?> type) {
-            types.add(type);
             code.add(type);
         }
     }
@@ -302,11 +293,11 @@ public final class Parcel {
 
     /** The classes that were typed into the notebook; asserts count there, too. */
     private static final class Typed extends ClassLoader {
-        private final Map<String, byte[]> classes;
+        private final Map<String, byte[]> classes = new HashMap<>();
 
         Typed(Map<String, byte[]> classes, ClassLoader toolkit) {
             super("cells", toolkit);
-            this.classes = classes;
+            classes.forEach((name, code) -> this.classes.put(name, CellCode.loadable(code)));
             setDefaultAssertionStatus(true);
         }
 
