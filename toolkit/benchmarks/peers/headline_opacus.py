@@ -9,7 +9,7 @@ from __future__ import annotations
 import warnings
 from collections.abc import Iterator
 
-import plain_pytorch  # noqa: F401  # chooses OpenBLAS's kernels, before torch loads it
+import openblas  # noqa: F401  # chooses OpenBLAS's kernels, before torch loads it
 import torch
 import torch_networks
 from headline import CLASSES, CORES, INPUTS, RING_BATCH, RING_CLIENTS, Form, counted, main

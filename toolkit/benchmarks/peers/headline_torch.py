@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-import plain_pytorch  # noqa: F401  # chooses OpenBLAS's kernels, before torch loads it
+import openblas  # noqa: F401  # chooses OpenBLAS's kernels, before torch loads it
 import torch
 import torch_federated
 import torch_field

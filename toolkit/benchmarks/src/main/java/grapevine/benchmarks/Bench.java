@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.runner.Runner;
@@ -17,7 +16,7 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 /**
  * {@code ./lab bench}: runs the benchmarks selected by JMH's options, by default those of this package, and prints one
  * table. The system property {@code bench.csv} names the file for the table, beside which the picture of {@link Growth}
- * is saved; {@code bench.python} and {@code bench.script} name the Python and the script to compare with.
+ * is saved; {@code bench.python} and {@code bench.script} name the Python to compare with, and one of its scripts.
  * {@link Reports} adds the tables that compare whole experiments.
  */
 public final class Bench {
@@ -67,18 +66,15 @@ public final class Bench {
     private static List<Row> measured(CommandLineOptions line) throws RunnerException {
         ChainedOptionsBuilder all = new OptionsBuilder().parent(line).addProfiler(PeakMemory.class);
         if (line.getIncludes().isEmpty()) all.include(Bench.class.getPackageName() + "\\.");
-        return new ArrayList<>(new Runner(all.build())
+        return new Runner(all.build())
                 .run().stream()
                         .filter(run -> run.getParams().getMode() == Mode.AverageTime)
                         .map(Row::of)
-                        .toList());
+                        .toList();
     }
 
-    private static void report(List<Row> rows) throws IOException, InterruptedException {
-        PlainPyTorch plain =
-                new PlainPyTorch(System.getProperty("bench.python", ""), System.getProperty("bench.script", ""));
+    private static void report(List<Row> rows) throws IOException {
         System.out.println();
-        rows.addAll(plain.beside(rows));
         Table table = new Table(rows);
         System.out.print(table.text());
         Path csv = Path.of(System.getProperty("bench.csv", "bench.csv"));

@@ -10,12 +10,11 @@ import org.openjdk.jmh.results.RunResult;
 /**
  * The measurements of one workload; NaN where a number does not apply.
  *
- * @param workload the model and algorithm, or the operation and its size
+ * @param workload the operation and its size
  * @param engine the DJL engine, or what else was measured
  * @param clients n
- * @param milliseconds per round, pairwise exchange, evaluation or copy
+ * @param milliseconds per round or copy
  * @param error half the width of the 99.9 % confidence interval of {@code milliseconds}
- * @param steps how many gradients the clients compute in a round
  * @param bytes how many bytes a round must read and write at least
  * @param mebibytes the peak memory
  */
@@ -25,7 +24,6 @@ record Row(
         double clients,
         double milliseconds,
         double error,
-        double steps,
         double bytes,
         double mebibytes) {
     private static final double NONE = Double.NaN;
@@ -46,18 +44,14 @@ record Row(
     /**
      * Makes the row of a benchmark.
      *
-     * @param name the name of its method; in {@code round}, every client computes a gradient
+     * @param name the name of its method
      * @param parameters by name
      */
     static Row of(String name, Map<String, String> parameters, double milliseconds, double error, double mebibytes) {
         Map<String, String> others = new LinkedHashMap<>(parameters);
         String engine = others.containsKey("engine") ? others.remove("engine") : "";
-        String clients = others.remove("clients"),
-                model = others.remove("model"),
-                algorithm = others.remove("algorithm");
-        StringBuilder workload = new StringBuilder();
-        if (model != null) workload.append(model).append(' ').append(algorithm).append(' ');
-        if (!name.equals("round")) workload.append(name).append(' ');
+        String clients = others.remove("clients");
+        StringBuilder workload = new StringBuilder(name).append(' ');
         others.forEach(
                 (key, value) -> workload.append(key).append('=').append(value).append(' '));
         double n = clients == null ? NONE : Double.parseDouble(clients);
@@ -67,9 +61,8 @@ record Row(
                 n,
                 milliseconds,
                 error,
-                name.equals("round") ? n : NONE,
                 switch (name) {
-                    case "mix", "mixInPlace" -> 2 * Float.BYTES * n * Double.parseDouble(parameters.get("d"));
+                    case "mix" -> 2 * Float.BYTES * n * Double.parseDouble(parameters.get("d"));
                     case "copy" -> 2e6 * CopyingBenchmark.MEGABYTES;
                     default -> NONE;
                 },
@@ -78,10 +71,6 @@ record Row(
 
     double roundsPerSecond() {
         return 1000 / milliseconds;
-    }
-
-    double stepsPerSecond() {
-        return steps * roundsPerSecond();
     }
 
     double gigabytesPerSecond() {

@@ -34,19 +34,6 @@ record Still(int clients, int d) implements Task {
         }
     }
 
-    /** Clients do nothing. */
-    record Idle() implements Algorithm<Mix.State> {
-        @Override
-        public Mix.State init(NDArray X0) {
-            return new Mix.State(X0);
-        }
-
-        @Override
-        public Mix.State step(Mix.State state, Round round) {
-            return state;
-        }
-    }
-
     @Override
     public Layout layout() {
         return Layout.flat(d);

@@ -1,9 +1,5 @@
 package grapevine.benchmarks;
 
-import grapevine.algorithms.EuclideanAdam;
-import grapevine.algorithms.GossipSgd;
-import grapevine.algorithms.GradientTracking;
-import grapevine.algorithms.KlAdam;
 import grapevine.channel.Timing;
 import grapevine.core.Algorithm;
 import grapevine.core.Task;
@@ -16,10 +12,6 @@ import grapevine.simulation.Observation;
 import grapevine.simulation.Plan;
 import grapevine.simulation.Simulation;
 import grapevine.simulation.Training;
-import grapevine.tasks.Classification;
-import grapevine.tasks.Models;
-import grapevine.tasks.Quadratic;
-import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -33,51 +25,12 @@ import java.util.stream.IntStream;
  */
 record Workload(Algorithm<?> algorithm, Task task, Timing timing) {
     static final int BATCH = 32;
-    private static final int TRAINING = 250; // examples per client
-    private static final int MOST = 64_000; // of all clients together
-    private static final int TEST = 1000;
     private static final int CLASSES = 10;
-
-    /** Clients learn a model, given by name, from noise. */
-    static Workload learning(String model, String algorithm, int clients, String engine) {
-        int training = Math.min(TRAINING, MOST / clients);
-        Dataset data = noise(model, clients * training, TEST);
-        List<int[]> shares = IntStream.range(0, clients)
-                .mapToObj(i -> IntStream.range(i * training, (i + 1) * training).toArray())
-                .toList();
-        Task task = new Classification(data, shares, Models.named(model, data.shape(), CLASSES), engine, 0);
-        return new Workload(algorithm(algorithm), task, new Timing());
-    }
-
-    private static Algorithm<?> algorithm(String name) {
-        return switch (name) {
-            case "gossipSgd" -> new GossipSgd(1e-2);
-            case "gradientTracking" -> new GradientTracking(1e-2);
-            case "euclideanAdam" -> new EuclideanAdam(1e-3);
-            case "klAdam" -> new KlAdam(1e-3);
-            default ->
-                throw new IllegalArgumentException(
-                        "algorithm needs one of gossipSgd, gradientTracking, euclideanAdam, klAdam, got " + name);
-        };
-    }
-
-    /** Clients run gossip SGD on quadratic objectives with d coordinates, in float64. */
-    static Workload quadratic(int clients, int d, Timing timing) {
-        double[][] curvature = new double[clients][d], center = new double[clients][d];
-        for (double[] row : curvature) Arrays.fill(row, 1);
-        for (double[] row : center) Arrays.setAll(row, k -> Math.sin(1 + k));
-        return new Workload(new GossipSgd(0.1), Quadratic.of(curvature, center), timing);
-    }
 
     /** Creates a run before its first round; closing it closes the task. */
     Simulation<?> loop(String engine) {
-        return loop(engine, BATCH);
-    }
-
-    /** Creates a run with batches of this size. */
-    Simulation<?> loop(String engine, int batch) {
         Plan plan = new Plan(algorithm, MixingMatrix.metropolis(Topology.ring(task.clients())), task, engine);
-        Training training = new Training(batch, 1, new ConstantRate(), Double.POSITIVE_INFINITY, false);
+        Training training = new Training(BATCH, 1, new ConstantRate(), Double.POSITIVE_INFINITY, false);
         Observation nothing = new Observation(Integer.MAX_VALUE, List.of(), null);
         Plan quiet =
                 plan.with(Plan::training).to(training).with(Plan::observation).to(nothing);
