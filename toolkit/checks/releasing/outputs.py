@@ -8,8 +8,8 @@ from typing import Any
 
 PNG = b"\x89PNG\r\n\x1a\n"
 TEXT_CHUNKS = {b"tEXt", b"iTXt", b"zTXt", b"tIME"}  # where a picture notes the versions that made it
-# The parts of a run's progress line that depend on the machine's speed, as Live and TestingHint write them.
-SPEED = re.compile(r" · (testing takes \d+ %: try \w+\(\d+\)|[\d.]+ rounds/s|([\d.]+ s|\d+ min \d+ s|\d+ h \d+ min)$)")
+# The parts of a run's progress line that depend on the machine's speed, as Live writes them.
+SPEED = re.compile(r" · ([\d.]+ rounds/s|([\d.]+ s|\d+ min \d+ s|\d+ h \d+ min)$)")
 PROGRESS = re.compile(r"(.* · )?round \d.*")
 
 

@@ -432,7 +432,7 @@ class OutputsTest(unittest.TestCase):
 
     def test_only_the_speed_in_a_progress_line_does_not_count(self):
         before = progress("alone · round 20/20 · accuracy 0.5 · 47.9 rounds/s · 1.3 s")
-        for speed in "303 rounds/s · 0.0 s", "0.2 rounds/s · 1 min 40 s", "testing takes 79 %: try evaluateOn(1000) · 0.1 rounds/s · 1 h 2 min":
+        for speed in "303 rounds/s · 0.0 s", "0.2 rounds/s · 1 min 40 s", "0.1 rounds/s · 1 h 2 min":
             self.assertTrue(self.same(before, progress(f"alone · round 20/20 · accuracy 0.5 · {speed}")), speed)
         for other in "alone · round 20/20 · accuracy 0.6", "alone · round 19/20 · accuracy 0.5", "round 20/20 · accuracy 0.5":
             self.assertFalse(self.same(before, progress(f"{other} · 47.9 rounds/s · 1.3 s")), other)

@@ -9,7 +9,6 @@ import grapevine.core.Snapshot;
 import grapevine.core.Subject;
 import grapevine.core.evaluation.TestSample;
 import grapevine.core.measures.CrashedClients;
-import grapevine.core.measures.MetricTable;
 import grapevine.simulation.plan.RunPlan;
 import grapevine.simulation.rounds.Draws;
 import grapevine.simulation.rounds.Execution;
@@ -18,11 +17,9 @@ import grapevine.simulation.rounds.MetricValues;
 import grapevine.simulation.rounds.ProtocolRounds;
 import grapevine.simulation.rounds.Snapshots;
 import grapevine.simulation.rounds.Survivors;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -34,14 +31,12 @@ final class Measurements {
     private final Draws draws;
     final MetricNames names = new MetricNames();
     private final MetricValues metricValues = new MetricValues();
-    private final Map<String, Boolean> testing = new HashMap<>(); // whether a metric counts as testing
     private AppendOnlyList<Measurement> history = new AppendOnlyList<>();
     private Measurement latest; // null until it is asked for
     private Measurement full; // the same for all clients, on the whole test set
     private UnaryOperator<String> refusal; // of anything new, by what it needs; null: all is possible
     Subject subject; // of the history
     double seconds; // of all rounds
-    double testingSeconds, otherSeconds; // since the simulation was created
 
     /** Why the clients are measured. Only a final number tests all of them, however many they are. */
     enum Purpose {
@@ -61,7 +56,6 @@ final class Measurements {
     /** Adds the time of a round. */
     void countRound(long nanoseconds) {
         seconds += nanoseconds * 1e-9;
-        otherSeconds += nanoseconds * 1e-9;
     }
 
     /** Forgets the current measurement, since the clients have changed. */
@@ -202,12 +196,9 @@ final class Measurements {
                 new Snapshots<>(execution).poolStatistics(snapshot.survivors());
                 metrics.forEach(metric -> metric.check(snapshot));
                 execution.alone(() -> metrics.forEach(metric -> {
-                    long start = System.nanoTime();
                     Map<String, double[]> measured = metricValues.measure(metric, snapshot);
                     values.putAll(measured);
-                    if (purpose != Purpose.CURVE) return;
-                    count((System.nanoTime() - start) * 1e-9, measured.keySet());
-                    names.add(metric, measured);
+                    if (purpose == Purpose.CURVE) names.add(metric, measured);
                 }));
                 if (purpose == Purpose.CURVE && snapshot.hasSampledClients())
                     values.put(TestSample.CLIENTS, new double[] {plan.task().tested()});
@@ -216,12 +207,6 @@ final class Measurements {
             }
         });
         return values;
-    }
-
-    private void count(double taken, Set<String> metrics) {
-        if (metrics.stream().anyMatch(name -> testing.computeIfAbsent(name, MetricTable::isTestScore)))
-            testingSeconds += taken;
-        else otherSeconds += taken;
     }
 
     History recorded() {

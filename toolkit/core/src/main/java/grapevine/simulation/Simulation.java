@@ -340,16 +340,6 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
         return measurements.outdated(row);
     }
 
-    /** The time that testing for the history has taken since the simulation was created. */
-    public double testingSeconds() {
-        return measurements.testingSeconds;
-    }
-
-    /** The same for its rounds and its other metrics. */
-    public double otherSeconds() {
-        return measurements.otherSeconds;
-    }
-
     /** Measures one metric now, without adding it to the history. */
     @Override
     public Map<String, double[]> measure(Metric metric) {

@@ -208,11 +208,6 @@ public final class MetricTable {
                 || !of(metric).declared();
     }
 
-    /** Whether a metric is known to read the common test set. */
-    public static boolean isTestScore(String metric) {
-        return of(metric).declared() && readsTestSet(metric);
-    }
-
     /** Whether a metric also covers clients that have crashed, since what they spent stays spent. */
     public static boolean coversCrashed(String metric) {
         return OF_ALL_CLIENTS.contains(metric);

@@ -14,7 +14,6 @@ import grapevine.lab.experiments.ExperimentSettings;
 import grapevine.lab.pictures.Origin;
 import grapevine.lab.running.Runner;
 import grapevine.lab.running.TargetSearch;
-import grapevine.lab.running.TestingHint;
 import grapevine.lab.setup.Arguments;
 import grapevine.lab.setup.ExperimentMetrics;
 import grapevine.lab.setup.FileContents;
@@ -275,10 +274,6 @@ public final class LiveRun implements AutoCloseable {
 
     public synchronized History recorded() {
         return loop.recorded();
-    }
-
-    public TestingHint countedIn(TestingHint hint) {
-        return hint.including(runner);
     }
 
     public String label() {

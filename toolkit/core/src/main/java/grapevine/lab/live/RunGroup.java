@@ -13,7 +13,6 @@ import grapevine.lab.pictures.Origin;
 import grapevine.lab.report.ThinnedHistory;
 import grapevine.lab.running.ClientTable;
 import grapevine.lab.running.RunTables;
-import grapevine.lab.running.TestingHint;
 import grapevine.lab.setup.Arguments;
 import grapevine.lab.setup.Choice;
 import grapevine.lab.setup.DataFiles;
@@ -316,7 +315,6 @@ public final class RunGroup {
         int end = runs.values().stream().mapToInt(lastRound).max().orElseThrow();
         int[] before = {0}, skipped = {0};
         int begun = 0;
-        TestingHint hint = new TestingHint();
         String stopped = null; // where the latest run that did not reach its end stands
         IllegalStateException failure = null;
         List<String> warnings = new ArrayList<>();
@@ -332,8 +330,7 @@ public final class RunGroup {
                         live.expect(skipped[0] + run.skipped(), total);
                         live.update(
                                 before[0] + round - start,
-                                entry.getKey() + " " + run.progress.note(run.recorded())
-                                        + run.countedIn(hint).text(),
+                                entry.getKey() + " " + run.progress.note(run.recorded()),
                                 () -> chart(histories(LiveRun::recorded), Math.max(0, end)));
                     });
                     complete = !Thread.currentThread().isInterrupted();
@@ -350,8 +347,7 @@ public final class RunGroup {
             }
         } finally {
             Map<String, History> newest = histories(run -> ThinnedHistory.after(before[0], run.runner.newest()));
-            String position =
-                    (stopped == null ? ended(end) : stopped) + RunProgress.deviceNote(runs.values()) + hint.text();
+            String position = (stopped == null ? ended(end) : stopped) + RunProgress.deviceNote(runs.values());
             live.position(() -> position);
             if (!newest.isEmpty()) live.finish(before[0], "", () -> chart(newest, 0));
         }

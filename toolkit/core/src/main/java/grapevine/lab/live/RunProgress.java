@@ -10,7 +10,6 @@ import grapevine.core.evaluation.TestSample;
 import grapevine.core.measures.MetricTable;
 import grapevine.core.text.RoundText;
 import grapevine.lab.report.ThinnedHistory;
-import grapevine.lab.running.TestingHint;
 import grapevine.machine.gpu.Devices;
 import grapevine.simulation.Simulation;
 import java.util.Collection;
@@ -54,7 +53,6 @@ public final class RunProgress {
         Simulation<?> loop = run.simulation();
         int start = loop.round();
         lastShown = live.continuing(lastShown);
-        TestingHint hint = run.countedIn(new TestingHint());
         Runnable discountSkipped = () -> {
             if (run.skipped() > 0) live.expect(start + run.skipped(), end > 0 ? end : RoundText.UNKNOWN);
         };
@@ -66,12 +64,12 @@ public final class RunProgress {
                 History recorded = loop.recorded();
                 if (recorded.last().round() != noted[0]) note[0] = note(recorded);
                 noted[0] = recorded.last().round();
-                live.update(done, note[0] + hint.text(), () -> chart(loop.recorded(), end));
+                live.update(done, note[0], () -> chart(loop.recorded(), end));
             });
         } finally {
             discountSkipped.run();
             History newest = ThinnedHistory.after(loop.round() - start, run.runner.newest());
-            if (!newest.rows().isEmpty()) live.finish(loop.round(), note(newest) + hint.text(), () -> chart(newest, 0));
+            if (!newest.rows().isEmpty()) live.finish(loop.round(), note(newest), () -> chart(newest, 0));
         }
         run.warning().ifPresent(Notice.FAILED_TRAINING::print);
     }

@@ -6,7 +6,6 @@ import grapevine.core.measures.MetricTable;
 import grapevine.core.text.RoundText;
 import grapevine.lab.live.LiveRun;
 import grapevine.lab.live.RunProgress;
-import grapevine.lab.running.TestingHint;
 import grapevine.lab.trials.Job;
 import grapevine.lab.trials.Trials;
 import java.util.List;
@@ -16,7 +15,6 @@ import java.util.Optional;
 final class SweepProgress implements Trials.Progress {
     private final SweepTrials trials;
     private Live live;
-    private TestingHint hint;
     private int before; // runs that this call has not computed, apart from those in the file
 
     private Chart last;
@@ -29,7 +27,6 @@ final class SweepProgress implements Trials.Progress {
     void start() {
         live = Live.start("", rounds(0), shown((long) trials.size() * trials.plan.rounds()));
         live.position(this::runsDone); // a cluster does not tell the rounds
-        hint = new TestingHint();
         before = trials.done() - trials.store.taken();
     }
 
@@ -37,13 +34,12 @@ final class SweepProgress implements Trials.Progress {
     public void afterRound(Trials.Group cell, Job job, int round, LiveRun run) {
         expect();
         int rounds = trials.plan.rounds();
-        String setting = trials.whole.row(((Cell) cell).scores),
-                testing = run.countedIn(hint).text();
+        String setting = trials.whole.row(((Cell) cell).scores);
         live.position(
                 () -> RoundText.of(round, job.rounds()) + " · run " + (trials.done() + 1) + " of " + trials.size());
         live.update(
                 rounds((int) ((long) round * rounds / Math.max(1, job.rounds()))),
-                job.name() + RunProgress.deviceNote(List.of(run)) + testing,
+                job.name() + RunProgress.deviceNote(List.of(run)),
                 () -> {
                     begun = true;
                     if (job.tunes() && run.recorded().rows().size() <= 2)
@@ -65,7 +61,7 @@ final class SweepProgress implements Trials.Progress {
         last = chart();
         Chart shown = last;
         live.position(this::ended);
-        if (shown != null || begun) live.finish(rounds(0), runsDone() + hint.text() + howToGoOn(), () -> shown);
+        if (shown != null || begun) live.finish(rounds(0), runsDone() + howToGoOn(), () -> shown);
     }
 
     /** That of the results so far, or else of the last run. */
