@@ -98,7 +98,7 @@ public final class Run extends Facade<LiveRun> implements AutoCloseable, Drawabl
      *
      * <p>A cell shows one line and one chart for a run, however often it continues it, while a Java program prints a
      * line for each call. If you continue a long run for a few rounds, that chart has 1,000 of its measurements, and
-     * {@code chart()} has all. If testing takes most of the time, the line says so.
+     * {@code chart()} has all.
      */
     public Run run(int rounds) {
         Arguments.requireRounds(rounds);
