@@ -28,7 +28,7 @@ final class ProtocolFeatures {
             alone(
                     "verticalLearning",
                     "clients, 20 rounds",
-                    4,
+                    2,
                     (n, _) -> rounds(clients(n).partition(new ByColumns()).algorithm(new Vertical(0.1)))));
 
     private ProtocolFeatures() {}

@@ -52,7 +52,11 @@ final class StudyFeatures {
             alone("gbnn", "examples", 200, (n, _) -> () -> new Gbnn(new Showers(n, n, 0)).fit(5, 0)),
             alone("mirrorDescent", "steps", 1000, (steps, _) -> () -> mirrorDescent(steps)),
             alone("inputSearch", "steps", 100, (steps, _) -> {
-                var model = Experiment.complete(2).data(new Sine()).run(100).model();
+                var model = Experiment.complete(2)
+                        .data(new Sine())
+                        .gossipSgd(0.01)
+                        .run(100)
+                        .model();
                 return () -> new DirectionalAttacks()
                         .on(model)
                         .maximize(y -> y[0])

@@ -35,7 +35,7 @@ import org.ejml.data.DMatrixRMaj;
  * </pre>
  *
  * <pre>{@code
- *   var model = Experiment.complete(2).data(new Sine()).run(100).model();
+ *   var model = Experiment.complete(2).data(new Sine()).gossipSgd(0.01).run(100).model();
  *   new DirectionalAttacks().on(model).maximize(y -> y[0]).bounds(-1, 1).run(100, 0);
  * }</pre>
  *

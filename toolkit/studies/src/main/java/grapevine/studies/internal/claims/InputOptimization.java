@@ -61,7 +61,7 @@ final class InputOptimization {
                 "Directional attacks",
                 "Bouchet, Vidal, [Optimization by Directional Attacks: Solving Problems with Neural Network Surrogates]"
                         + "(https://arxiv.org/abs/2510.01461), 2025",
-                "new DirectionalAttacks().on(Experiment.complete(2).data(new Sine()).run(100).model())"
+                "new DirectionalAttacks().on(Experiment.complete(2).data(new Sine()).gossipSgd(0.01).run(100).model())"
                         + ".maximize(y -> y[0]).bounds(-1, 1).run(100, 0);",
                 "Of the authors' attacks, only the fast gradient sign method. Infeasible points are rejected, where the"
                         + " authors' code penalises them. The poll has 2 d directions instead of d + 1, the optional"
