@@ -58,7 +58,8 @@ final class Near {
     static NDArray products(NDList parts) {
         NDArray sum = null;
         for (NDArray part : parts) {
-            NDArray products = part.matMul(part.transpose(0, 2, 1));
+            NDArray products =
+                    GroupSums.hasProducts(part) ? GroupSums.products(part) : part.matMul(part.transpose(0, 2, 1));
             sum = sum == null ? products : sum.add(products);
         }
         return sum;

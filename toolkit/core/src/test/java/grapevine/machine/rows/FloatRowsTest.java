@@ -2,11 +2,13 @@ package grapevine.machine.rows;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.index.NDIndex;
+import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import grapevine.attacks.ALittleIsEnough;
 import grapevine.channel.Choco;
@@ -144,5 +146,19 @@ class FloatRowsTest {
     void anAttackInBlocksOfColumnsForgesTheSameNumbers() {
         NDArray honest = manager.arange(95f * 4003).sin().reshape(95, -1);
         assertLikeTheEngine("ALIE", () -> new ALittleIsEnough().forge(honest.get("0:2"), honest, new Random(0)));
+    }
+
+    @Test
+    void theProductsOfManyRowsAreThoseOfTheEngineAndABadRowSpoilsOnlyItsOwn() {
+        NDArray rows = manager.arange(2f * 131 * 1100).sin().reshape(2, 131, 1100);
+        rows.set(new NDIndex(1, 70, 1099), Float.NaN);
+        assumeTrue(GroupSums.hasProducts(rows), "no direct products on this system");
+        NDArray exact = rows.toType(DataType.FLOAT64, true);
+        assertArrayEquals(
+                exact.matMul(exact.transpose(0, 2, 1))
+                        .toType(DataType.FLOAT32, false)
+                        .toFloatArray(),
+                GroupSums.products(rows).toFloatArray(),
+                2e-3f); // of sums up to 550
     }
 }
