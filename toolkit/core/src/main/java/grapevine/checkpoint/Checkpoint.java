@@ -34,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
@@ -164,9 +165,12 @@ public record Checkpoint(
      * The saved state, with arrays owned by {@code manager}; rejects one of another algorithm or model.
      *
      * @param start the state at the start of such a run
+     * @param resettable arrays of the state that all go on as in {@code start} if one was saved with another shape
      */
-    public <S extends Record & Algorithm.State> RunState<S> state(S start, int mostDraws, NDManager manager) {
+    public <S extends Record & Algorithm.State> RunState<S> state(
+            S start, Set<String> resettable, int mostDraws, NDManager manager) {
         Map<String, NDArray> arrays = joined(arrays(manager), start.models().size(0));
+        resetIfOtherShape(resettable, start, arrays, manager);
         S state = state(start, arrays, manager);
         List<NDArray> draws = new ArrayList<>();
         for (int k = 0; arrays.containsKey(DRAWS + k); k++)
@@ -219,6 +223,15 @@ public record Checkpoint(
             for (String name : GSON.fromJson(numbers.get(StoredRows.PREFIX), String[].class))
                 StoredRows.join(arrays, name, clients);
         return arrays;
+    }
+
+    private static void resetIfOtherShape(
+            Set<String> names, Record start, Map<String, NDArray> arrays, NDManager manager) {
+        Map<String, Object> first = Records.components(start);
+        boolean otherShape = names.stream()
+                .filter(arrays::containsKey)
+                .anyMatch(name -> !arrays.get(name).getShape().equals(((NDArray) first.get(name)).getShape()));
+        if (otherShape) names.forEach(name -> arrays.put(name, SparseRows.copy((NDArray) first.get(name), manager)));
     }
 
     @SuppressWarnings("unchecked")

@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
@@ -64,6 +65,7 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
     private final Measurements measurements;
     private boolean open = true;
     private int loggedSince; // the round
+    private Set<String> resettable = Set.of(); // see acceptOtherShapes
 
     private Simulation(Plan chosen, Algorithm<S> algorithm, float[] initialModel, boolean rounds) {
         this.chosen = chosen;
@@ -405,7 +407,7 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
         requireOpen();
         memory.beforeRestoring();
         try (NDManager scope = base.newSubManager()) {
-            RunState<S> there = saved.state(execution.state(), mostDraws(), scope);
+            RunState<S> there = saved.state(execution.state(), resettable, mostDraws(), scope);
             execution.restore(saved, there);
             draws.restore(there.draws());
         }
@@ -417,6 +419,11 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
     /** From now on, {@link #restore} leaves the optimizer's buffers at zero if the saved ones have another size. */
     public void acceptOtherBuffers() {
         execution.buffers().acceptOtherSize();
+    }
+
+    /** From now on, {@link #restore} leaves all these arrays of the state as they are if a saved one has another shape. */
+    public void acceptOtherShapes(Set<String> arrays) {
+        resettable = arrays;
     }
 
     /** Shows the history and the arrays of a saved run of another experiment instead of its own; freeze it afterwards. */

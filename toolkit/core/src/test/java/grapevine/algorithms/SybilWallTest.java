@@ -23,6 +23,7 @@ import grapevine.tasks.Agreement;
 import java.io.IOException;
 import java.nio.FloatBuffer;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
@@ -124,7 +125,8 @@ class SybilWallTest {
         Plan plan = SmallTasks.with(SmallTasks.plan(new SybilWall(0.1), PATH, task), SmallTasks.PAIRS);
         try (NDManager manager = NDManager.newBaseManager(plan.engine())) {
             SybilWall.State start = new SybilWall().init(manager.create(SmallTasks.zeros(3)));
-            NDArray distance = saved(plan, 30).state(start, 0, manager).state().distance();
+            NDArray distance =
+                    saved(plan, 30).state(start, Set.of(), 0, manager).state().distance();
             assertArrayEquals(new double[] {0, 1, 2, 1, 0, 1, 2, 1, 0}, distance.toDoubleArray());
         }
     }

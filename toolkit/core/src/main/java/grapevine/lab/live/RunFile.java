@@ -168,6 +168,7 @@ final class RunFile {
             run.marks = Migrations.marks(json);
             run.revision = Math.min(run.revision, RunIdentity.revision(json));
             if (Migrations.bufferedOtherwise(json, run.setup)) run.loop.acceptOtherBuffers();
+            run.loop.acceptOtherShapes(Migrations.shapedOtherwise(json, run.setup));
             Optional<ChangedInputs> changed = run.models
                     .withEncoding(known, json, file)
                     .or(() -> {

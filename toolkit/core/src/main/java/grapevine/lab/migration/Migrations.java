@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import grapevine.algorithms.FederatedActiveLearning;
+import grapevine.algorithms.SpesAdamW;
 import grapevine.base.Change;
 import grapevine.checkpoint.Checkpoint;
 import grapevine.data.tables.Metadata;
@@ -15,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -161,6 +163,14 @@ public final class Migrations {
     /** Whether a corrected rule may have given the optimizer of an upgraded run buffers of another size. */
     public static boolean bufferedOtherwise(JsonObject run, Setup setup) {
         return CorrectedRule.MUON_FILTERS.heldIn(run) && CorrectedRule.MUON_FILTERS.concerns.test(setup);
+    }
+
+    /** The arrays of an upgraded run's state that start anew if a corrected rule has given one of them another shape. */
+    public static Set<String> shapedOtherwise(JsonObject run, Setup setup) {
+        CorrectedRule rule = CorrectedRule.EXPERTS_AT_THE_END;
+        return setup.algorithm() instanceof SpesAdamW && rule.heldIn(run) && rule.concerns.test(setup)
+                ? Set.of("moments", "steps")
+                : Set.of();
     }
 
     /** The revision that wrote a file's settings. That of its first rounds may be an earlier one. */
