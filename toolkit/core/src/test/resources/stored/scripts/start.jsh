@@ -7,10 +7,13 @@ void begin(String release) throws Exception {
     out = Files.createDirectory(stored.resolve(release));
 }
 
-// What the release computed or read, by the name of a file; end() writes it.
+// What the release computed or read, by the name of a file; end() writes it, and removes the locks.
 var noted = new TreeMap<String, Object>();
 void end() throws Exception {
     Files.writeString(out.resolve("noted.json"), new com.google.gson.GsonBuilder().serializeSpecialFloatingPointValues().create().toJson(noted) + "\n");
+    try (var files = Files.walk(out)) {
+        for (Path lock : files.toList()) if (lock.toString().endsWith(".lock")) Files.delete(lock);
+    }
 }
 
 // Twelve small images of noise, in two classes.
