@@ -1,5 +1,6 @@
 package grapevine;
 
+import static grapevine.fixtures.StoredFiles.NINTH_RELEASE;
 import static grapevine.fixtures.StoredFiles.file;
 import static grapevine.fixtures.StoredFiles.notes;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -11,6 +12,7 @@ import grapevine.channel.Quantized;
 import grapevine.core.Subject;
 import grapevine.fixtures.ForgedRuns;
 import grapevine.fixtures.Phased;
+import grapevine.fixtures.StoredCells;
 import grapevine.fixtures.StoredFiles;
 import grapevine.lab.migration.Migrations;
 import grapevine.tasks.Architectures;
@@ -47,7 +49,12 @@ class CorrectedRulesTest {
         "0.5.0/fedprox, momentum.run, bypassed the momentum",
         "0.6.0/clients, draw.run, drew offline clients",
         "0.8.0, legacy.run, half the time of their bytes",
-        "0.8.0, upgraded-d2.run, repeated the whole correction"
+        "0.8.0, upgraded-d2.run, repeated the whole correction",
+        "0217b933/corrected, fed-amd.run, of an anchor and of a miner",
+        "0217b933/corrected, sybil-wall.run, could change the histories",
+        "0217b933/corrected, monna.run, waited for all messages",
+        "0217b933/corrected, ocfl.run, without the clients whose messages were dropped",
+        "0217b933/corrected, spes.run, looked for experts only at a model's end"
     })
     void theNoteNamesTheRuleAndIsNotRepeatedByTheNextFile(String release, String name, String rule) {
         Path again = folder.resolve("again.run");
@@ -59,6 +66,27 @@ class CorrectedRulesTest {
             assertEquals(
                     new Subject.Change(run.rounds() - 2, "corrected rules"),
                     run.history().subject().changes().getLast());
+        }
+    }
+
+    @Test
+    void theNoteOnAnOwnOperatorIsNotRepeatedByTheNextFile() throws IOException {
+        Path stored = file("0217b933/corrected", "own-operator.run"), again = folder.resolve("again.run");
+        try (StoredCells cells = new StoredCells("0217b933-rules-cell")) {
+            List<String> first = cells.call(() -> told(stored, again));
+            assertTrue(first.toString().contains("another client's row first"), first.toString());
+            assertEquals(List.of(), cells.call(() -> told(again, again)));
+        }
+    }
+
+    @Test
+    void aRunThatWasSavedAfterACorrectionKeepsItsMarkAndGetsNoNote() {
+        Path stored = file(NINTH_RELEASE, "upgraded-fed-amd.run");
+        assertFalse(told(stored, folder.resolve("again.run")).toString().contains("of an anchor and of a miner"));
+        try (Run run = Run.resume(stored)) {
+            assertEquals(
+                    new Subject.Change(3, "corrected rules"),
+                    run.history().subject().changes().getFirst());
         }
     }
 
@@ -131,6 +159,17 @@ class CorrectedRulesTest {
             }
         });
         assertTrue(notes.contains("Muon trained the first convolution"), notes);
+    }
+
+    @Test
+    void aRunOfSpesWithAnotherCutGoesOnWithMomentsOfZeroAlsoIfItIsSavedAtOnce() {
+        Path again = folder.resolve("again.run");
+        try (Run run = Run.resume(file("0217b933/corrected", "spes.run")).save(again);
+                Run reopened = Run.resume(again);
+                Run fresh = run.experiment().run(0)) {
+            for (String name : List.of("moments", "steps")) assertArrayEquals(fresh.state(name), run.state(name), name);
+            assertArrayEquals(run.run(1).models(), reopened.run(1).models());
+        }
     }
 
     @Test

@@ -15,6 +15,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
+import grapevine.base.NoiseSecret;
 import grapevine.charts.Scorecard;
 import grapevine.charts.render.PictureText;
 import grapevine.core.Measurement;
@@ -53,6 +54,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.commons.io.FilenameUtils;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
@@ -116,8 +118,14 @@ class StoredFilesTest {
         }
     }
 
+    @BeforeAll
+    static void takeTheSecretOfThePrivateRuns() {
+        System.setProperty(NoiseSecret.PROPERTY, StoredFiles.SECRET.toString());
+    }
+
     @AfterAll
     static void endTheNotebooks() {
+        System.clearProperty(NoiseSecret.PROPERTY);
         NOTEBOOKS.values().forEach(StoredCells::close);
         NOTEBOOKS.clear();
     }
@@ -153,7 +161,7 @@ class StoredFilesTest {
         else if (path.contains(".jobs.answers/")) assertNotNull(last(stored.file()));
         else if (path.endsWith("/scorecard.csv")) checkScorecard(stored);
         else if (path.endsWith("/judgement.json")) checkJudgement(stored);
-        else if (path.endsWith("/paper/pixels.json")) checkNumbers(stored);
+        else if (path.matches(".*/paper/pixels(-\\w+)?\\.json")) checkNumbers(stored);
         else if (path.endsWith(".json")) checkSavedSweep(stored);
         else if (path.endsWith(".csv")) checkPublishedRuns(stored);
         else fail("a file of an unknown kind; open it here, or declare it as an input");
@@ -171,7 +179,8 @@ class StoredFilesTest {
         if (path.contains("/cell/")) return List.of("cell");
         if (path.matches(".*/(own-code|by-client)/.*")) return List.of("0.6.0-cell", "0.7.0-cell");
         if (path.contains("/identity/")) return List.of("0.6.0-identity-cell");
-        if (path.matches("0.8.0/own-code.run|0217b933/own-.*")) return List.of(stored.release() + "-cell");
+        if (path.matches("0.8.0/own-code.run|(0217b933|0.9.0)/own-.*")) return List.of(stored.release() + "-cell");
+        if (path.equals("0217b933/corrected/own-operator.run")) return List.of("0217b933-rules-cell");
         return path.equals("0.7.0/rules/predict.run") ? List.of("0.7.0-predict") : List.of();
     }
 
@@ -381,7 +390,8 @@ class StoredFilesTest {
         return switch (model.name()) {
             case "plain", "private", "batch-norm" -> "data/plain.csv";
             case "libsvm" -> "data/test.svm";
-            case "classifier", "regression", "words", "edited", "windows" -> model.folder() + "/inputs/visits.csv";
+            case "classifier", "regression", "words", "private-words", "edited", "windows" ->
+                model.folder() + "/inputs/visits.csv";
             case "images" -> model.folder() + "/inputs/photos";
             case "split-by" -> model.folder() + "/inputs/folds.csv";
             case "average", "totals-by-name", "totals-by-numbers" -> "0.5.0/tables/average.csv";
