@@ -38,7 +38,8 @@ class StoredPeersTest {
     private static final String FOURTH_RELEASE = "7711a0ec",
             FIFTH_RELEASE = "0.5.0",
             SIXTH_RELEASE = "0.6.0",
-            SEVENTH_RELEASE = "0.7.0";
+            SEVENTH_RELEASE = "0.7.0",
+            NINTH_RELEASE = "0.9.0";
     private static final List<String> SITES = List.of("north", "south");
 
     /** A checkpoint belongs to its plan's fingerprint, which covers the ports. So these cannot be chosen freely. */
@@ -77,7 +78,7 @@ class StoredPeersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FOURTH_RELEASE, FIFTH_RELEASE, SIXTH_RELEASE, SEVENTH_RELEASE})
+    @ValueSource(strings = {FOURTH_RELEASE, FIFTH_RELEASE, SIXTH_RELEASE, SEVENTH_RELEASE, NINTH_RELEASE})
     void aKeyFindsItsSiteInPlansThatKeepTheirFingerprints(String release) throws IOException {
         for (int i = 0; i < SITES.size(); i++) {
             Path key = copyKey(release, SITES.get(i));
@@ -112,6 +113,12 @@ class StoredPeersTest {
         assertComplete(FIFTH_RELEASE, plan, state, storedRows);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"table", "private"})
+    void sitesGoOnWithAPlanOfFormat3(String plan) throws Exception {
+        assertComplete(NINTH_RELEASE, plan, "stopped", 3);
+    }
+
     /** The folder, the plan, the state in which its sites were stored, and their rows of measurements. */
     static List<Arguments> laterStates() {
         List<Arguments> states = new ArrayList<>();
@@ -133,6 +140,7 @@ class StoredPeersTest {
             states.add(Arguments.of(release + "/own-code", "code", "new", 0));
             states.add(Arguments.of(release + "/own-code", "code", "stopped", 3));
         }
+        states.add(Arguments.of(NINTH_RELEASE, "code", "stopped", 3));
         return states;
     }
 
@@ -240,7 +248,7 @@ class StoredPeersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FOURTH_RELEASE, FIFTH_RELEASE, SIXTH_RELEASE, SEVENTH_RELEASE})
+    @ValueSource(strings = {FOURTH_RELEASE, FIFTH_RELEASE, SIXTH_RELEASE, SEVENTH_RELEASE, NINTH_RELEASE})
     void theModelOfASitePredictsWhatItDid(String release) throws IOException {
         double[][] expected = noted(release, "north.safetensors", double[][].class);
         double[][] actual = TrainedModel.load(file(release, "north.safetensors"))

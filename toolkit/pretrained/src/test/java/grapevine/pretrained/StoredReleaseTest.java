@@ -2,6 +2,7 @@ package grapevine.pretrained;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What a release stored of pretrained models; toolkit/core/src/test/resources/stored has the script. */
 class StoredReleaseTest {
-    private static final String THIRD_RELEASE = "07a7cf10";
+    private static final String THIRD_RELEASE = "07a7cf10", NINTH_RELEASE = "0.9.0";
     private static final Path INPUTS = file(THIRD_RELEASE, "inputs");
 
     @RegisterExtension
@@ -45,7 +47,7 @@ class StoredReleaseTest {
         }
     }
 
-    /** Releases from 0.5.0 on store nothing new here, so only the long run has them. */
+    /** Releases from 0.5.0 to 0.7.0 stored nothing new here, so only the long run has them. */
     static List<String> releases() {
         List<String> all = List.of(THIRD_RELEASE, "7711a0ec", "0.5.0", "0.6.0", "0.7.0");
         return "yes".equals(System.getenv("LAB_LONG")) ? all : all.subList(0, 2);
@@ -71,7 +73,7 @@ class StoredReleaseTest {
 
     @TestFactory
     Stream<DynamicTest> aRunIsWholeAndContinuesAsItDid() throws IOException {
-        Stream<DynamicTest> tests = Stream.empty();
+        Stream<DynamicTest> tests = runs(NINTH_RELEASE);
         for (String release : releases()) tests = Stream.concat(tests, runs(release));
         return tests;
     }
@@ -100,6 +102,15 @@ class StoredReleaseTest {
         Path table = Files.copy(INPUTS.resolve("questions.csv"), caches.folder().resolve("questions.csv"));
         questions(table).load();
         assertCacheIsThatOf(release);
+    }
+
+    @Test
+    void theFeaturesOfLongTextsAreFoundWholeAndTruncated() throws IOException {
+        PathUtils.copyDirectory(file(NINTH_RELEASE, "features"), caches.features());
+        Features whole = questions(Files.copy(
+                file(NINTH_RELEASE, "inputs/letters.csv"), caches.folder().resolve("letters.csv")));
+        assertNotEquals(whole.load().checksum(), whole.truncated(true).load().checksum());
+        assertCacheIsThatOf(NINTH_RELEASE);
     }
 
     @ParameterizedTest

@@ -1,6 +1,7 @@
 package grapevine.studies;
 
 import static grapevine.studies.TrustRecommenderTest.refuses;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -179,6 +180,25 @@ class StoredStudyModelsTest {
                 DiffusionExperts.load(release.resolve("diffusion.safetensors"))
                         .sample(2, 0)
                         .features(),
+                1e-5f);
+    }
+
+    @Test
+    void continuousPoliciesAndAModelWithAnAutoencoderComputeWhatTheyDid() throws IOException {
+        Path release = STORED.resolveSibling("0.9.0");
+        Gson gson = new Gson();
+        JsonObject noted = gson.fromJson(Files.readString(release.resolve("noted.json")), JsonObject.class);
+        Observation seen = new Observation(new double[] {0.5}, List.of());
+        for (String name : List.of("continuous-trees.safetensors", "continuous-network.safetensors")) {
+            GbrlPolicy policy = GbrlPolicy.load(release.resolve(name));
+            double[] computed = {policy.continuousAction(seen)[0], policy.value(seen)};
+            assertArrayEquals(gson.fromJson(noted.get(name), double[].class), computed, 1e-5, name);
+        }
+        Path diffusion = release.resolve("encoded-diffusion.safetensors");
+        assertTrue(Files.readString(diffusion, ISO_8859_1).contains("decoder.0"));
+        assertArrayEquals(
+                gson.fromJson(noted.get("encoded-diffusion.safetensors"), float[].class),
+                DiffusionExperts.load(diffusion).sample(2, 0).features(),
                 1e-5f);
     }
 
