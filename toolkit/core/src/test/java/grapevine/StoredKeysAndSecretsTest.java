@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -209,6 +210,13 @@ class StoredKeysAndSecretsTest {
         assertFalse(text.contains("quicksand") || text.contains("ranges"), text);
     }
 
+    @Test
+    void aModelKeepsTheUnitOfItsTarget() throws IOException {
+        Path again = folder.resolve("again.safetensors");
+        TrainedModel.load(file("regression.safetensors")).save(again);
+        assertTrue(Files.readString(again, ISO_8859_1).contains("\\\"unit\\\":\\\"kg\\\""));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"yields.svg", "private-fork.svg", "private-sweep.csv"})
     void aFileForOthersQuotesNothingOfItsTable(String name) throws IOException {
@@ -224,6 +232,9 @@ class StoredKeysAndSecretsTest {
         try (Run run = Run.resume(forged)) {
             StoredFiles.assertNear(
                     noted("yields.run", double[][].class), run.run(6).models(), "yields");
+        }
+        try (Run without = Run.resume(ForgedRuns.replaced(forged, "\"inputs\":", "\"other\":"))) {
+            assertThrows(IllegalStateException.class, () -> without.run(1));
         }
     }
 }
