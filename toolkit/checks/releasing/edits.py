@@ -46,7 +46,8 @@ def last_release(repository: Repository) -> LastRelease:
         raise Stop(f"needs commit {commit[:8]}, which this clone lacks; run git fetch --unshallow")
     if repository.git("rev-list", "--max-count=1", commit, "--not", "HEAD"):
         raise Stop(f"the last release, commit {commit[:8]}, is not in this branch; after a rebase, put its new hash into {LAST_RELEASE} and RELEASING.md, and commit")
-    return LastRelease(commit, find(commit, "pom.xml", f"{ARTIFACT}({NUMBER})"), int(find(commit, CORRECTIONS, REVISION + r"(\d+)")))
+    declared = repository.git("grep", "-h", REVISION, commit, "--", "toolkit/core/src/main/*/Corrections.java")  # in any package
+    return LastRelease(commit, find(commit, "pom.xml", f"{ARTIFACT}({NUMBER})"), int(_match(CORRECTIONS, REVISION + r"(\d+)", declared)[1]))
 
 
 def current_version(repository: Repository) -> str:

@@ -399,6 +399,16 @@ class ReleasingTest(ProjectTest):
         self.release(status=1, FAILS="lab")
         self.assertEqual(revision, self.read(edits.CORRECTIONS))
 
+    def test_the_last_release_may_have_its_revision_in_another_package(self):
+        self.write("toolkit/core/src/main/java/earlier/Corrections.java", "int REVISION = 41;")
+        self.git("mv", edits.CORRECTIONS, "today.txt")
+        self.commit()
+        self.write(edits.LAST_RELEASE, self.git("rev-parse", "HEAD") + "\n")
+        self.git("mv", "today.txt", edits.CORRECTIONS)
+        self.commit()
+        self.release("--only", "stored")
+        self.assertIn("REVISION = 42;", self.read(edits.CORRECTIONS))
+
     def test_the_release_names_what_was_left_out(self):
         self.release("--skip", "verify", "review", "--skip", "bare")
         self.assertEqual("Left out before this step: bare:bookworm, bare:trixie, verify, review.", self.git("log", "-1", "--format=%b", "HEAD^"))
