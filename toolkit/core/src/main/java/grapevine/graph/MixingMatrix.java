@@ -356,8 +356,8 @@ public record MixingMatrix(String name, Topology topology, double[][] weights) i
      * the W of a directed graph takes seconds.
      */
     public double spectralGap() {
-        if (weights.length <= SMALL) return denseGap();
-        return Circulant.gap(this).orElseGet(() -> iteratedGap());
+        double gap = weights.length <= SMALL ? denseGap() : Circulant.gap(this).orElseGet(() -> iteratedGap());
+        return Math.max(0, gap); // rounding may take a gap of 0 below it
     }
 
     /** From all eigenvalues. */

@@ -113,6 +113,16 @@ class MixingMatrixTest {
     }
 
     @Test
+    void theSpectralGapOfPeriodicWeightsIsNotNegative() {
+        for (int n : new int[] {4, 6, 10, 30, 100, 400, 1000}) {
+            double[][] W = new double[n][n];
+            for (int i = 0; i < n; i++) W[i][(i + 1) % n] = W[(i + 1) % n][i] = 0.5;
+            double gap = MixingMatrix.of(Topology.ring(n), W).spectralGap();
+            assertTrue(gap >= 0 && gap < 1e-12, n + " clients: " + gap);
+        }
+    }
+
+    @Test
     void theSpectralGapsOfTheNonlinearGossipPaperComeOut() {
         // Table S1: ring 0.67, 0.05, 0.01, 0.003 for n = 4, 16, 36, 64; complete 1
         double[] paper = {0.67, 0.05, 0.01, 0.003}, tolerance = {0.005, 0.005, 0.005, 0.0005};
