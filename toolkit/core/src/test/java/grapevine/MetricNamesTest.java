@@ -159,6 +159,19 @@ class MetricNamesTest {
     }
 
     @Test
+    void aCellMayAskForTheAttackSuccessThatTheOthersGetByThemselves() {
+        Results results = Sweep.of(RING)
+                .setting("none", e -> e)
+                .setting("measured", e -> e.metric(new AttackSuccess(new Backdoor(0))))
+                .setting("backdoor", e -> e.attack(1, new Backdoor(0)))
+                .algorithm("sgd", e -> e)
+                .seeds(0)
+                .run(2);
+
+        assertEquals(successWithoutAttack(0), results.mean("measured", "sgd", "attackSuccess"), 1e-12);
+    }
+
+    @Test
     void aCellWithoutAnAttackMeasuresThatOfTheNearestCell() {
         Results results = Sweep.of(RING)
                 .setting("0", e -> e.attack(1, new Backdoor(0)))

@@ -66,15 +66,18 @@ public record SweepPlan(
     public static SweepPlan of(SweepSettings sweep, int rounds) {
         Arguments.requireRounds(rounds);
         PoisonedCells poisoned = PoisonedCells.of(sweep);
-        List<List<ExperimentSettings>> cells = IntStream.range(
+        List<List<ExperimentSettings>> chosen = IntStream.range(
                         0, (int) sweep.design().size())
-                .mapToObj(cell -> sweep.variants(cell).stream()
+                .mapToObj(sweep::variants)
+                .toList();
+        List<List<ExperimentSettings>> cells = IntStream.range(0, chosen.size())
+                .mapToObj(cell -> chosen.get(cell).stream()
                         .map(one ->
                                 poisoned.withAttackSuccess(one, sweep.design().levels(cell)))
                         .toList())
                 .toList();
         check(sweep, cells);
-        SweepChoices choices = sweep.listed().isEmpty() ? SweepChoices.of(sweep, cells) : null;
+        SweepChoices choices = sweep.listed().isEmpty() ? SweepChoices.of(sweep, chosen) : null;
         List<String> worstCase = sweep.listed().isEmpty() ? FactorRules.ofAttack(sweep, cells) : sweep.worstCase();
         List<Factor> factors = Pivot.completed(sweep.design().factors(), () -> onlyAlgorithm(cells));
         Design<?> table = Design.of(factors);
