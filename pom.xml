@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>grapevine</groupId>
   <artifactId>grapevine-parent</artifactId>
-  <version>0.8.0</version>
+  <version>0.9.0</version>
   <packaging>pom</packaging>
   <name>Grapevine</name>
   <description>A Java notebook lab for decentralized learning</description>

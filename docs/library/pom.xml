@@ -13,7 +13,7 @@
     <dependency>
       <groupId>grapevine</groupId>
       <artifactId>grapevine</artifactId>
-      <version>0.8.0</version>
+      <version>0.9.0</version>
     </dependency>
     <dependency> <!-- discards log messages; slf4j-simple would print them -->
       <groupId>org.slf4j</groupId>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>grapevine</groupId>
     <artifactId>grapevine-parent</artifactId>
-    <version>0.8.0</version>
+    <version>0.9.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>grapevine-checks</artifactId>
