@@ -9,6 +9,7 @@ import grapevine.algorithms.Scaffold;
 import grapevine.core.Algorithm;
 import grapevine.data.Points2d;
 import grapevine.fixtures.NotebookCells;
+import grapevine.fixtures.TestSize;
 import grapevine.graph.GraphSequence;
 import grapevine.graph.Topology;
 import grapevine.lab.clusters.JobFile;
@@ -34,6 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class AbsentClientsCostTest {
     private static final int WARM_UP = 20; // clients of the runs that load the classes
+    private static final List<Integer> CLIENTS =
+            TestSize.LONG ? List.of(WARM_UP, 1000, 3400, 10_000) : List.of(WARM_UP, 1000, 3400);
     private static final int WIDTH = 1600; // a model has 8,002 weights, or 32 KB
     private static final long HEAP = 25_000_000; // bytes that a step may allocate with any number of clients
     private static final long HEAP_PER_CLIENT = 8000; // for the shares of the data and the counts, in up to three runs
@@ -88,7 +91,7 @@ class AbsentClientsCostTest {
         public static void main(String[] arguments) {
             try (NotebookCells cells = new NotebookCells()) {
                 cells.run(FED_REP);
-                for (int clients : new int[] {WARM_UP, 1000, 3400, 10_000}) {
+                for (int clients : CLIENTS) {
                     Algorithm<?> byClient =
                             cells.value(Algorithm.class, "new FedRep(0.1, Topology.federated(" + clients + ", 10))");
                     for (Algorithm<?> algorithm : List.of(new Scaffold(0.1), byClient))

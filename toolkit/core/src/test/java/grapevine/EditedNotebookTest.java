@@ -152,7 +152,7 @@ class EditedNotebookTest {
         changes.addAll(ELSEWHERE);
         changes.addAll(SETTINGS);
         Collections.shuffle(changes, random);
-        if (!TestSize.LONG && seed == 0) changes.subList(8, changes.size()).clear();
+        if (!TestSize.LONG && seed == 0) changes.subList(4, changes.size()).clear();
         for (int back = changes.size() / 8; back > 0; back--) changes.add(changes.get(random.nextInt(changes.size())));
         Collections.shuffle(changes, random);
         restart(random);

@@ -74,6 +74,7 @@ class NeighbouringFilesTest {
     }
 
     @TestFactory
+    @Tag("slow")
     Stream<DynamicTest> aRowOfATableIsOneExample() {
         Map<String, Route> routes = new LinkedHashMap<>();
         routes.put("sites", rows -> on(table(rows).clients("site")));

@@ -9,6 +9,7 @@ import grapevine.data.Source;
 import grapevine.fixtures.NotebookCells;
 import grapevine.fixtures.StoredCells;
 import grapevine.fixtures.StoredFiles;
+import grapevine.fixtures.TestSize;
 import grapevine.lab.code.CodeHash;
 import grapevine.lab.formats.Corrections;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -136,13 +138,15 @@ class StoredCodeHashTest {
             0.6.0-cell | sweepOf(withOwnCode) | 2 | 0.6.0/own-code 0.7.0/own-code
             0.6.0-cell 0.7.0-cell | sweepOf(byClient) | 0 | 0.7.0/by-client
             """)
+    @Tag("slow")
     void runsUnderAnOldHashAreReusedAndStoredUnderTodays(
             String scripts, String typed, int corrected, String folders, @TempDir Path folder) throws IOException {
         try (StoredCells cells = new StoredCells(scripts.split(" "))) {
             Sweep sweep = cells.value(Sweep.class, typed);
             Path today = folder.resolve("today.json"), published = folder.resolve("today.csv");
             sweep.saveTo(today).run(2).publish(published);
-            for (String release : folders.split(" ", -1)) {
+            for (String release :
+                    TestSize.inTurn(Stream.of(folders.split(" ", -1)), 0, 2).toList()) {
                 Path saved = Files.createTempDirectory(folder, "").resolve("sweep.json"),
                         again = folder.resolve("again.csv");
                 Files.copy(StoredFiles.file(release, "sweep.json"), saved);

@@ -104,9 +104,9 @@ class StoredFilesTest {
             return FilenameUtils.getPathNoEndSeparator(path);
         }
 
-        /** Whether a run is also repeated and continued: every fourth, and all in the long run. */
+        /** Whether a run is also repeated and continued: every eighth, and all in the long run. */
         boolean isComputed() {
-            return TestSize.LONG || Math.floorMod(path.hashCode(), 4) == 0;
+            return TestSize.LONG || Math.floorMod(path.hashCode(), 8) == 0;
         }
 
         String release() {

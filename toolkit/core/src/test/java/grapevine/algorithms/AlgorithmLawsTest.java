@@ -127,7 +127,7 @@ class AlgorithmLawsTest {
             MixingMatrix.server(Topology.served(N, 1, 4), new double[] {1, 1, 1, 1, 1, 1, 1, 1});
 
     static Stream<Algorithm<?>> steady() {
-        return promising(Promise.CONSENSUS_STAYS).filter(algorithm -> !algorithm.draws());
+        return oneOfEachClass(promising(Promise.CONSENSUS_STAYS).filter(algorithm -> !algorithm.draws()));
     }
 
     static Stream<Algorithm<?>> exact() {

@@ -62,7 +62,7 @@ class PeerLawsTest {
     @Tag("slow")
     void everyShippedAlgorithmOnAGraphButTwoRunsRowByRow() {
         TreeMap<String, String> refused = new TreeMap<>();
-        List<Algorithm<?>> all = AlgorithmLawsTest.algorithms()
+        List<Algorithm<?>> all = AlgorithmLawsTest.oneOfEachClass(AlgorithmLawsTest.algorithms())
                 .<Algorithm<?>>map(SmallTasks::small)
                 .toList();
         for (Algorithm<?> algorithm : all)

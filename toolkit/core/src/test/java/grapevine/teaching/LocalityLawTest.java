@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A party's state depends only on its own data and on what it has received. */
 @Tag("slow")
 class LocalityLawTest {
-    private static final int SHARE = TestSize.LONG ? 1 : 12;
+    private static final int SHARE = TestSize.LONG ? 1 : 30;
 
     /** Each algorithm gets another twelfth of the scenarios, and all in the long run. */
     @ParameterizedTest

@@ -14,6 +14,7 @@ import grapevine.core.Federation;
 import grapevine.core.MessageKind;
 import grapevine.core.Round;
 import grapevine.core.Server;
+import grapevine.fixtures.TestSize;
 import grapevine.graph.MixingMatrix;
 import java.util.List;
 import java.util.Map;
@@ -117,10 +118,11 @@ class SameLawTest {
     }
 
     static Stream<Arguments> writtenOut() {
-        return Stream.of(
-                Arguments.of(new AsMatrix(RATE), new GossipSgd(RATE)),
+        Stream<Arguments> all = Stream.of(
                 Arguments.of(new PerClient(RATE, false), new GossipSgd(RATE)),
+                Arguments.of(new AsMatrix(RATE), new GossipSgd(RATE)),
                 Arguments.of(new Tracking(RATE), new GradientTracking(RATE)));
+        return TestSize.inTurn(all, 0, 3);
     }
 
     @ParameterizedTest

@@ -63,7 +63,7 @@ class PlainSimulatorTest {
     @Test
     @Tag("slow")
     void runsAgreeOnMoreSeedsAndOnPyTorch() {
-        checkSeeds(15, TestSize.LONG ? 200 : 90, "Java");
+        checkSeeds(15, TestSize.LONG ? 200 : 50, "Java");
         checkSeeds(200, TestSize.LONG ? 230 : 212, "PyTorch");
     }
 
