@@ -285,7 +285,7 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
 
     /**
      * The graph in an edge list, an adjacency matrix, or a file of GML, GraphML or Matrix Market: {@code
-     * Topology.read(Path.of("sites.edges"))}. The links of an edge list go both ways; the other formats say which do.
+     * Topology.read("sites.edges")}. The links of an edge list go both ways; the other formats say which do.
      * Clients are numbered from 0 in the order of their numbers or {@link #names}. The file is read now, and a saved run
      * contains the graph. {@link MixingMatrix#read} also keeps the weights of a matrix.
      *
