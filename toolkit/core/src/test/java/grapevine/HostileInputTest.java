@@ -7,6 +7,7 @@ import grapevine.fixtures.BadValues;
 import grapevine.fixtures.GoodValues;
 import grapevine.fixtures.PublicCalls;
 import grapevine.fixtures.TestSize;
+import grapevine.simulation.rounds.MetricNames.TakenNameException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Executable;
 import java.lang.reflect.InvocationTargetException;
@@ -14,6 +15,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.Type;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -65,6 +67,7 @@ class HostileInputTest {
     @Test
     void badInputIsRefusedInWordsOrRuns(@TempDir Path folder) throws Exception {
         GoodValues usual = new GoodValues(folder);
+        Files.createDirectories(BadValues.FOLDER);
         for (Class<?> door : PublicCalls.all()) for (Executable call : PublicCalls.calls(door)) walk(call, usual);
         assertEquals(List.of(), faults);
         assertTrue(listed > 2500, listed + " inputs");
@@ -135,6 +138,7 @@ class HostileInputTest {
         if (thrown == null) return FINE;
         String message = String.valueOf(thrown.getMessage());
         boolean ours = thrown.getClass() == IllegalArgumentException.class
+                || thrown.getClass() == TakenNameException.class
                 || thrown.getClass() == IllegalStateException.class
                 || thrown.getClass() == Divergence.class
                 || thrown.getClass() == UncheckedIOException.class;

@@ -35,7 +35,8 @@ public record Clocks(On on, double rate, double computing, @Added LinkRates link
         if (!(computing >= 0 && Double.isFinite(computing)))
             throw new IllegalArgumentException("computing(rate) needs a finite rate >= 0, got " + computing);
         if (links != null && on != On.EDGES)
-            throw new IllegalArgumentException("LinkRates needs clocks on the edges; call Clocks.edges(rates)");
+            throw new IllegalArgumentException(
+                    "LinkRates needs clocks on the edges, got them on the clients; call Clocks.edges(rates)");
     }
 
     /** A clock per client. */
