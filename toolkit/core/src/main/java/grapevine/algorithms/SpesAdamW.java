@@ -129,9 +129,7 @@ public record SpesAdamW(double learningRate, int experts, double weightDecay, Ex
                 "SpesAdamW", local.layout(), experts, round.messages().clients());
         ParameterSubsets own = parts.trained(round.messages().active());
         NDArray X = state.models();
-        State kept =
-                state.moments().size(1) == 2L * own.width() ? state : init(X, local.layout()); // saved with another cut
-        LocalAdamW trained = new LocalAdamW(own.pack(X), kept.moments(), kept.steps())
+        LocalAdamW trained = new LocalAdamW(own.pack(X), state.moments(), state.steps())
                 .train(
                         local,
                         round.scheduled(learningRate),

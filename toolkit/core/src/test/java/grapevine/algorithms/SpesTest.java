@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import ai.djl.ndarray.NDArray;
 import grapevine.Experiment;
 import grapevine.Run;
 import grapevine.base.Records;
@@ -13,7 +12,6 @@ import grapevine.core.Algorithm;
 import grapevine.core.Layout;
 import grapevine.core.Layout.Slice;
 import grapevine.core.ParameterSubsets;
-import grapevine.core.Round;
 import grapevine.core.Task;
 import grapevine.core.TrainingOption;
 import grapevine.data.Digits;
@@ -163,33 +161,6 @@ class SpesTest {
         double[] merged = {7, 1.75, 0.25, 3.25, 0.75, 1.75, 1.75, 8, 1.75, 1.75, 1.75, 0.25, 3.25, 0.75, 9};
         for (double[] model : after(new Spes(3).warmUp(new ExpertMerging(0.5, 2).donors(1)), still, 1, 1))
             assertArrayEquals(merged, model, 1e-12);
-    }
-
-    /** Begins with moments for another cut of the model, as a saved run may. */
-    private record OtherMoments(SpesAdamW spes) implements Algorithm<SpesAdamW.State> {
-        @Override
-        public SpesAdamW.State init(NDArray X0) {
-            return new SpesAdamW.State(X0, X0.onesLike(), X0.get(":, :1").onesLike());
-        }
-
-        @Override
-        public SpesAdamW.State step(SpesAdamW.State state, Round round) {
-            return spes.step(state, round);
-        }
-
-        @Override
-        public boolean stepsItself() {
-            return true;
-        }
-    }
-
-    @Test
-    void momentsOfAnotherCutStartAtZero() {
-        double[][] centers = new double[2][15];
-        for (double[] row : centers) Arrays.setAll(row, Math::sin);
-        Task bowls = twoLayers(new SmallTasks.Field(new double[2][15], SmallTasks.bowls(centers)));
-        SpesAdamW spes = new SpesAdamW(0.05, 3);
-        assertArrayEquals(after(spes, bowls, 2, 2), after(new OtherMoments(spes), bowls, 2, 2));
     }
 
     private static Experiment language(Path folder, Experts experts) throws IOException {
