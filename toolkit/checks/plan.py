@@ -25,8 +25,8 @@ LONG_PYTHON_TESTS = {
     "browser": [*PYTHON_TESTS["browser"], "colab_widgets"],
     "commands": [*PYTHON_TESTS["commands"], "killed_notebook", "paper_edits"],
 }
-DEFAULT_NOTEBOOKS = ["*.ipynb", "course/[0-9]*.ipynb"]  # the test of verify runs a paper
-COSTLY_NOTEBOOKS = ["pretrained.ipynb", "communication.ipynb", "protocols.ipynb"]  # they download data, and compute for minutes
+DEFAULT_NOTEBOOKS = ["*.ipynb", "course/[0-9]*.ipynb"]
+COSTLY_NOTEBOOKS = ["pretrained.ipynb", "communication.ipynb", "protocols.ipynb", "atlas.ipynb"]  # they take a minute or more
 SHORTENED_NOTEBOOKS = ["explore.ipynb", "recipes.ipynb"]  # by their metadata, except in the long run
 QUICK_START = "quickstart.ipynb"
 TAUGHT_WARNINGS = {"LAB_WARNINGS": "taught"}  # only a cell with the metadata grapevine_warns may print one

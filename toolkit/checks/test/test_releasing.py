@@ -81,6 +81,11 @@ def png(pixels, text):
     return PNG + b"".join(len(data).to_bytes(4, "big") + kind + data + zlib.crc32(kind + data).to_bytes(4, "big") for kind, data in chunks)
 
 
+def load_tests(loader, tests, pattern):
+    """ReleasingTest rehearses whole releases, so it belongs to the long run, which each release takes."""
+    return tests if os.environ.get("LAB_LONG") == "yes" else loader.loadTestsFromTestCase(OutputsTest)
+
+
 @unittest.skipUnless(shutil.which("git"), "it needs git")
 class ReleasingTest(ProjectTest):
     def setUp(self):

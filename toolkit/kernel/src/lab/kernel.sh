@@ -162,7 +162,7 @@ write_kernels() { # sets settings, that folder, and common_arguments, the file t
   done
 }
 
-copy_latest_settings() { # to fixed places: for kernels that releases up to 0.4.0 installed, and for JUPYTER_PATH=build/jupyter
+copy_latest_settings() { # to fixed places, for scripts and for JUPYTER_PATH=build/jupyter
   cat "$settings/java.args" "$common_arguments" | write "$own/java.args"
   for kernel in "$settings"/kernels/*; do
     mkdir -p "$own/jupyter/kernels/${kernel##*/}"

@@ -270,6 +270,7 @@ class JupyterLab(ControlTests, OtherFrontEndTests, unittest.TestCase):
     def test_a_chart_comes_from_a_kernel_that_has_idled(self):
         self.assert_first_cell_draws(idle=5)
 
+    @long
     def test_a_film_plays_to_its_end(self):
         self.open_cells("$x_i$", 'Experiment.ring(4).consensusOnly().run(5).film("value")')
         self.page.wait_for_selector("mjx-container")
@@ -404,6 +405,7 @@ class JupyterLab(ControlTests, OtherFrontEndTests, unittest.TestCase):
             self.skipTest("GRAPEVINE_DATASETS has no MNIST")
         self.assert_run_outlives_edits('.data("mnist").model("leNet")', 100)
 
+    @long
     def test_tab_offers_the_metrics_of_a_run(self):
         self.open_cells("var run = Experiment.ring(4).consensusOnly().run(1);", 'run.chart("')
         self.run_cells(1)

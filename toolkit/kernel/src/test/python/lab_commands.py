@@ -22,7 +22,7 @@ from unittest import mock
 
 import nbformat
 
-from effort import LONG, PATIENCE, load_tests, long, quick_java  # noqa: F401
+from effort import PATIENCE, load_tests, long, quick_java  # noqa: F401
 from offline import follow, offline_browser
 
 ROOT = Path(__file__).resolve().parents[5]
@@ -287,10 +287,11 @@ class Commands(LabCase):
         self.assertRegex(self.lab("run", "--kernel", "java", "--output=out", name), r"ok +\d+ s  java/jjava.ipynb")
         self.assert_checks_belong_to_their_cells(*nbformat.read(self.folder / "out/java" / name, 4).cells[-2:])
 
+    @long
     def test_verify_passes_for_the_papers_without_data(self):
         before = {path: path.read_bytes() for path in ROOT.glob("notebooks/papers/**/*") if path.is_file()}
         self.environment["GRAPEVINE_DATASETS"] = str(self.folder / "data")
-        for notebook in sorted(ROOT.glob(f"notebooks/papers/{'*' if LONG else 'kl-*-controls'}.ipynb")):
+        for notebook in sorted(ROOT.glob("notebooks/papers/*.ipynb")):
             if notebook.name == "kl-barycentric-consensus.ipynb":  # all its runs need real data
                 self.assertRegex(self.lab("verify", str(notebook), "--minutes", "0.001", status=1), r"\b0 of .* checked, 0 different")
                 continue

@@ -1,6 +1,6 @@
 """Grapevine as pip installs it, used in another folder: pip_commands.py [TEST ...]
 
-One real installation runs with ./lab test --all, and the others with --long.
+./lab test --all tries the package beside the jars of ./lab; the real installations, which build them again, run with --long.
 FromGit also runs on Windows and macOS, with no package but pip.
 """
 
@@ -24,7 +24,7 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from types import SimpleNamespace
 
-from effort import fewer_rounds, load_tests, long, quick_java  # noqa: F401
+from effort import load_tests, long, quick_java  # noqa: F401
 
 ROOT = Path(__file__).resolve().parents[5]
 SOURCES = ROOT / "toolkit/kernel/src/wheel"
@@ -444,10 +444,10 @@ class Installed(Case):
         cls.shared["PATH"] = os.pathsep.join(map(str, path))
         subprocess.run([sys.executable, "-m", "venv", cls.top / "venv"], check=True)
         scripts = cls.top / "venv" / ("Scripts" if os.name == "nt" else "bin")
-        subprocess.run([scripts / "python", "-m", "pip", "install", "-q", "--no-compile", *requirements], env={**cls.shared, **quick_java()}, check=True)
+        subprocess.run([scripts / "python", "-m", "pip", "install", "-q", "--no-compile", *requirements], env=cls.shared, check=True)
         cls.command = [scripts / "grapevine"]
 
-    def run_ten_lines(self, edited=lambda code: code):
+    def run_ten_lines(self):
         """Each in a cell, and then the README. MXNet's line is left out where that engine does not run."""
         self.grapevine("notebooks")
         lines = TEN_LINES.splitlines()
@@ -455,11 +455,10 @@ class Installed(Case):
         if os.name != "nt" and os.uname().machine != "x86_64":
             lines = [line for line in lines if "MXNet" not in line]
         on_csv = next(line for line in lines if "my.csv" in line).replace(";", ".run(2);")
-        self.grapevine("run", self.notebook("ten.ipynb", *map(edited, lines), on_csv))
-        self.grapevine("run", self.notebook("readme.ipynb", *map(edited, README_CELLS)))
+        self.grapevine("run", self.notebook("ten.ipynb", *lines, on_csv))
+        self.grapevine("run", self.notebook("readme.ipynb", *README_CELLS))
         self.assertTrue((self.folder / "ring.run").exists())
-        rounds = re.search(r"\d+", edited(".run(100)"))[0]
-        self.assertIn(f"round {rounds}", (self.folder / "build/notebooks/ten.html").read_text("utf-8"))
+        self.assertIn("round 100", (self.folder / "build/notebooks/ten.html").read_text("utf-8"))
 
 
 class WheelSize(unittest.TestCase):
@@ -492,20 +491,19 @@ class WheelSize(unittest.TestCase):
         self.assertFalse(wheel.exists())
 
 
+@long
 class FromCheckout(Installed):
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
         cls.install(ROOT, "papermill", "jupytext")
-        cls.shared.update(quick_java())
 
     def tool(self, name, *arguments, **options):
         return self.call(self.command[0].with_name(name), *arguments, **options)
 
     def test_the_readme_runs_outside_the_checkout(self):
-        self.run_ten_lines(fewer_rounds)
+        self.run_ten_lines()
 
-    @long
     def test_papermill_sets_parameters_and_the_exported_scripts_print_the_same(self):
         parts, draw = [*'"\\\n\r\t\0\x1a\x85\u2028é😀7', "u0022", "*/", "//", '"""', "\n%who", "\n// %%\n"], random.Random(0)
         texts = ["".join(draw.choices(parts, k=6)) for _ in range(100)]

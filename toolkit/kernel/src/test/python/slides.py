@@ -227,6 +227,7 @@ class Lessons(unittest.TestCase):
                 if "**Before you run" in question.source:
                     self.assertIn(slide_type(result), ("slide", "fragment"), (lesson.name, question.source))
 
+    @long
     def test_a_lesson_keeps_its_slides_when_it_runs_in_place(self) -> None:
         original = NOTEBOOKS / "course/1-averaging.ipynb"
         with tempfile.TemporaryDirectory() as scratch:

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * With ten participants, no store and no default measurement allocates a model or a list of neighbours for each absent
  * client. A process of its own has a heap that is resident from the start, so only native memory raises its peak.
  */
-@Tag("slow")
+@Tag("long")
 class AbsentClientsCostTest {
     private static final int WARM_UP = 20; // clients of the runs that load the classes
     private static final List<Integer> CLIENTS =

@@ -146,7 +146,7 @@ class CheckpointRerunTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void ofMoreThanAHundredCallsTheShortestAreRepeated() throws IOException {
         for (int again = 0; again < 2; again++) {
             Run run = RING.checkpointEvery(1, file()).run(0);

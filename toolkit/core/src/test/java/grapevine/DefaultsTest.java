@@ -205,7 +205,7 @@ class DefaultsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void algorithmsThatNeedASettingLearnFarMoreWithIt() {
         Algorithm<?> langevin = new GossipLangevin(30 * new GossipLangevin().learningRate()); // as on 60,000 examples
         Experiment curriculum = skewed(new CurriculumFedAvg()).data(DIGITS);

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import grapevine.algorithms.GradientTracking;
 import grapevine.data.Digits;
 import grapevine.fixtures.TestEngines;
-import grapevine.fixtures.TestSize;
 import grapevine.tasks.Agreement;
 import java.io.File;
 import java.io.IOException;
@@ -28,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Processes that are killed at any moment, again and again, leave a run behind that goes on as if nothing had been. */
-@Tag("slow")
+@Tag("long")
 class KillTest {
     private static final int LONG = 1_000_000;
     private static final int NO_PROCESS = 999_999_999; // an id that no system gives out
@@ -74,9 +73,8 @@ class KillTest {
     @Test
     void aProcessThatIsKilledAgainAndAgainLosesNothing() throws IOException, InterruptedException {
         Random random = new Random(7);
-        kill("together", TestSize.LONG ? 10 : 2, random);
-        kill("meetings", TestSize.LONG ? 10 : 2, random);
-        if (!TestSize.LONG) return;
+        kill("together", 10, random);
+        kill("meetings", 10, random);
         for (String engine : TestEngines.among("PyTorch", "MXNet")) kill(engine, 2, random);
     }
 

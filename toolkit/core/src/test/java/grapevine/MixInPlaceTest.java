@@ -140,7 +140,7 @@ class MixInPlaceTest {
 
     @ParameterizedTest
     @EngineSource({"Java", "MXNet", "PyTorch"})
-    @Tag("slow")
+    @Tag("long")
     void largeModelsToo(String engine) {
         assertSame(Experiment.ring(CLIENTS), engine, LARGE);
         assertSame(Experiment.ring(CLIENTS).channel(c -> c.drop(0.3)), engine, LARGE);

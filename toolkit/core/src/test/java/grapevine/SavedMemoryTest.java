@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A state in native memory that is larger than Java's own memory is saved and resumed, one array after the other. */
-@Tag("slow")
+@Tag("long")
 class SavedMemoryTest {
 
     @Test

@@ -232,7 +232,7 @@ class DimatTest {
 
     @ParameterizedTest
     @CsvSource({"resNet8, 8", "resNet20BatchNorm, 1"})
-    @Tag("slow")
+    @Tag("long")
     void aPermutedResidualNetworkMergesBackToItself(String name, int groups) {
         try (Task task = task(name, "PyTorch")) {
             double[] model = randomModel(task);

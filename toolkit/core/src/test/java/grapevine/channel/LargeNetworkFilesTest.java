@@ -29,7 +29,7 @@ class LargeNetworkFilesTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void filesOfThreeMegabytesAreReadInAHeapOfForty(@TempDir Path folder) throws IOException, InterruptedException {
         Path trace = folder.resolve("trace.csv"), matrix = folder.resolve("matrix.csv");
         try (Writer out = Files.newBufferedWriter(trace)) {

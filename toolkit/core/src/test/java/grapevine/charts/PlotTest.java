@@ -348,7 +348,7 @@ class PlotTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aMillionPointsAreALineWithItsExtremesOrAreRefusedAsDots() {
         double[] y = new Random(0).doubles(1_000_000).toArray();
         y[654_321] = 7;

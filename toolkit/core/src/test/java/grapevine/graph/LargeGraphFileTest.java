@@ -54,7 +54,7 @@ class LargeGraphFileTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aLargeGmlFileLoads() throws IOException {
         assertEquals(Integer.toString(CLIENTS), readRing(64));
     }

@@ -116,7 +116,7 @@ class PeersTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aNetworkWithLocalStepsIsMeasuredAsInTheSimulationButWithRealBytes() {
         Experiment experiment = DIGITS.klAdam()
                 .localSteps(3)
@@ -172,7 +172,7 @@ class PeersTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aKilledPeerJoinsAgainAndItsLostGradientsCount(@TempDir Path folder) {
         DpSgd privacy = new DpSgd(10, 0.01);
         Experiment experiment = BOWLS.algorithm(new Dying(folder.resolve("died").toString(), 6));

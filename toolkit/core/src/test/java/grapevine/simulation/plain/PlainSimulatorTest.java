@@ -18,7 +18,6 @@ import grapevine.channel.TopK;
 import grapevine.core.Attack;
 import grapevine.core.Measurement;
 import grapevine.fixtures.StandardError;
-import grapevine.fixtures.TestSize;
 import grapevine.graph.Topology;
 import grapevine.graph.UniformWeights;
 import grapevine.metrics.ClientTraffic;
@@ -61,10 +60,10 @@ class PlainSimulatorTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void runsAgreeOnMoreSeedsAndOnPyTorch() {
-        checkSeeds(15, TestSize.LONG ? 200 : 50, "Java");
-        checkSeeds(200, TestSize.LONG ? 230 : 212, "PyTorch");
+        checkSeeds(15, 200, "Java");
+        checkSeeds(200, 230, "PyTorch");
     }
 
     @Test
