@@ -206,6 +206,8 @@ from_conda() {
     { rm -rf "$build/conda"; say "$conda could not make build/conda; is there a network?"; return 1; }
   [ "$(uname -s)" != Linux ] || "$conda" install -y -p "$build/conda" -c conda-forge --override-channels jemalloc </dev/null >&2 ||
     say "without jemalloc long runs take more memory" # environment.yml cannot name it, since Windows has none
+  PYTHONPATH=$root/toolkit/kernel/src/wheel "$build/conda/bin/python" -c \
+    'import pathlib, sys; from grapevine_kernel import jdk_cache; jdk_cache.trust_system(pathlib.Path(sys.argv[1]))' "$build/conda/lib/jvm"
   use_own
 }
 

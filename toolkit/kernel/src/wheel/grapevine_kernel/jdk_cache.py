@@ -95,16 +95,17 @@ def _fetch(folder: Path) -> None:
         if (folder / "env").exists():
             shutil.rmtree(folder / "env")
         install("openjdk", VERSION, _platform(), folder / "env", folder / "downloads")
-        if sys.platform == "linux":
-            _trust_system(folder / "env/lib/jvm")
+        trust_system(folder / "env/lib/jvm")
         (folder / "complete").touch()
         shutil.rmtree(folder / "downloads", ignore_errors=True)  # what a virus scanner holds must not stop the start
     finally:
         lock.release()
 
 
-def _trust_system(jdk: Path) -> None:
+def trust_system(jdk: Path) -> None:
     """As a distribution's JDK does. Otherwise a network with its own certificate authority gives the JDK, but not PyTorch."""
+    if sys.platform != "linux":
+        return
     if bundle := next(filter(os.path.isfile, (os.environ.get("SSL_CERT_FILE", ""), *AUTHORITIES)), None):
         command = [jdk / "bin/java", Path(__file__).with_name("AddAuthorities.java"), Path(bundle), jdk / "lib/security/cacerts"]
         done = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, text=True, errors="replace")
