@@ -34,7 +34,7 @@ class Arm(unittest.TestCase):
         there = on_arm(self.folder, 'var run = Run.resume(Path.of("a.run"));' + loss + 'Run.from(Path.of("a.png"));')
         expected, got = (float(re.findall(r"loss after 6: (.*)", said)[0]) for said in (here, there))
         self.assertAlmostEqual(1, got / expected, delta=1e-5)
-        self.assertRegex(there, r"final numbers (equal|agree with .*\n.*made on Linux \(amd64.*this is Linux \(aarch64)")
+        self.assertRegex(there, r"All 7 final numbers (equal|agree with) the picture's")
 
 
 if __name__ == "__main__":
