@@ -510,17 +510,21 @@ class Commands(LabCase):
         checkpoint = """
             withOwnCode.get("send-stale").checkpointEvery(3, "checkpoint.run").run(9).close();
         """
+        corrected = {"mix-pairs", "mix-stale", "pull-stale", "server-inbox"}
         for release in "0.6.0", "0.7.0":
-            with self.subTest(release):
-                said = self.assert_goes_on_with(release, "own-code", ["0.6.0"], "withOwnCode", checkpoint)
+            with self.subTest(release):  # two runs of the sweep now count more bytes in their first round
+                said = self.assert_goes_on_with(release, "own-code", ["0.6.0"], "withOwnCode", checkpoint, corrected, computed=2)
                 self.assertIn("from before a correction of Grapevine. It is kept", said)
 
     @long
     def test_exec_goes_on_with_the_client_algorithms_of_a_release(self):
         self.assert_goes_on_with("0.7.0", "by-client", ["0.6.0", "0.7.0"], "byClient")
 
-    def assert_goes_on_with(self, release, folder, cells, experiments, afterwards=""):
-        """The runs, pictures and sweeps of a map of experiments, which these releases' cells define. Returns what was printed."""
+    def assert_goes_on_with(self, release, folder, cells, experiments, afterwards="", corrected=frozenset(), computed=0):
+        """The runs, pictures and sweeps of a map of experiments, which these releases' cells define. Returns what was printed.
+
+        Exactly the corrected experiments end with other numbers than in the release, and each of them says why.
+        """
         stored = ROOT / "toolkit/core/src/test/resources/stored"
         shutil.rmtree(self.folder)
         shutil.copytree(stored / release / folder, self.folder)
@@ -534,19 +538,21 @@ class Commands(LabCase):
             System.out.println("computed " + sweepOf({experiments}).reuse(Path.of("published.csv")).run(2).computed());
         """
         said = self.lab("exec", "-", typed=script + afterwards)
-        self.assertEqual(["0"] * 2, re.findall(r"^computed (\d+)", said, re.MULTILINE), said)
+        self.assertEqual([str(computed)] * 2, re.findall(r"^computed (\d+)", said, re.MULTILINE), said)
         noted = json.loads((stored / release / "noted.json").read_text("utf-8"))
         later = {run["name"]: run["later"] for run in map(json.loads, (self.folder / "expected.jsonl").read_text("utf-8").splitlines())}
         found = [json.loads(line) for line in re.findall(r"^ended (.*)", said, re.MULTILINE)]
         self.assertEqual(sorted([*later] * 2), [name for name, *_ in found], said)
+        differing = set()
         for name, models, last in found:
             counts, values = ("round", "messages", "bytes", "time"), later[name]["values"]
             expected = [*noted[f"{folder}/{name}"], [later[name][count] for count in counts], *values.values()]
             actual = [*models, [last[count] for count in counts], *(last["values"][metric] for metric in values)]
             self.assertEqual(list(map(len, expected)), list(map(len, actual)), name)
-            for row, other in zip(expected, actual, strict=True):
-                for then, now in zip(row, other, strict=True):
-                    self.assertAlmostEqual(then, now, delta=1e-5, msg=name)
+            if not all(abs(then - now) <= 1e-5 for rows in zip(expected, actual, strict=True) for then, now in zip(*rows, strict=True)):
+                differing.add(name)
+                self.assertIn(f"{name}.run goes on under today's rules", said)
+        self.assertEqual(corrected, differing)
         return said
 
     def spare_sweeps_the_corrections(self):
