@@ -30,14 +30,12 @@ RECORDER = """class Recorder {
     }
     Results run(String name, Sweep sweep, int rounds) {
         try {
-            var field = Sweep.class.getDeclaredField("parts");
-            field.setAccessible(true);
-            Object parts = field.get(sweep);
+            Object parts = grapevine.base.Facades.inside(sweep);
             double[] rates = (double[]) call(parts, "rates");
             var request = new StringBuilder(rounds + Arrays.toString(rates) + Arrays.toString((long[]) call(parts, "seeds")));
             for (int cell = 0; cell < (double) call(call(parts, "design"), "size"); cell++)
-                for (Object e : (List<?>) call(sweep, "variants", cell))
-                    request.append(rates.length == 0 ? e : ((Experiment) e).learningRate(1));
+                for (Object e : (List<?>) call(parts, "variants", cell))
+                    request.append(rates.length == 0 ? e : call(e, "learningRate", 1.0));
             return (Results) once(request.toString(), () -> real.run(name, sweep, rounds));
         } catch (ReflectiveOperationException e) {
             throw new AssertionError(e);
